@@ -221,6 +221,18 @@ tests:
         exp_samples:
           - {labels: '{alertname="CupoCommitsStalled", instance="a"}', value: 1}
 
+  - name: a cluster is formed without a policy, and then gets one
+    interval: 1m
+    input_series:
+      - series: 'cupo_policy_installed{job="cupo", instance="a"}'
+        values: 0x10 1x30
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="CupoPolicyAbsent"}', value: 1}
+      - {expr: *firing, eval_time: 12m, exp_samples: []}
+
   - name: a restart after months
     interval: 1m
     input_series:

@@ -130,6 +130,16 @@ groups:
           description: 'Start every node so that a majority decides, and give all of them the same identity keys.'
           runbook: cluster/docs/runbook.md#cupostatediverged
 
+      - alert: CupoPolicyAbsent
+        expr: max by (job) (cupo_policy_installed) < 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.job }}: The cluster has no policy, so it books and refers nobody'
+          description: 'Run `cupo cluster init`, which installs the default policy.'
+          runbook: cluster/docs/runbook.md#cupopolicyabsent
+
       - alert: CupoTimeUnconfirmed
         expr: max by (job) (cupo_time_unconfirmed_seconds) > 0
         for: 15s

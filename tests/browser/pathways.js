@@ -25,7 +25,7 @@ async function activateHeartAttack({ desk, demo }) {
   await desk.expectText("El motivo sugiere Código Infarto");
   assert.equal(await desk.page.locator("[name=pathway][aria-pressed=true]").count(), 0);
   await desk.activate("Sí, activar Código Infarto");
-  await desk.expectText(/Necesita hemodinamia en 2 h.*Regla de ejemplo/);
+  await desk.expectText(/Necesita hemodinamia en 2 h.*Falta que un médico apruebe/);
   assert.doesNotMatch(desk.page.url(), /infarto/i);
   return hospital;
 }

@@ -33,6 +33,7 @@ impl Scenario {
     /// Starts three nodes, and creates a hospital and `clinics` clinics.
     pub async fn start_in(mut terminal: Terminal, clinics: u32) -> Self {
         terminal.run("export CUPO_CLUSTER=cluster/three/cluster.toml CUPO_AUTHOR=operator:1");
+        terminal.run("export BENCH_WITHOUT_POLICY=1");
         let client = start_nodes(&mut terminal).await;
         client.bootstrap((1..=3).map(|node| (u64::from(node), terminal.address(node)))).await;
         wait_until_ready(&client, &terminal).await;

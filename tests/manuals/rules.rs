@@ -7,8 +7,10 @@
 //!   rules, in the `triage` crate.
 
 use super::reference::{REGENERATE_COMMAND, rust_source, table};
-use crate::support::program::root;
-use ledger::model::{AgeClass, AgeGroup, BedArea, BedType, Level, Patient, Pregnancy, WardFit};
+use crate::support::program::{cupo, root, run};
+use ledger::model::{
+    AgeClass, AgeGroup, BedArea, BedType, Level, Patient, Pregnancy, QueueRule, WardFit,
+};
 use std::fs;
 use toml::Value;
 
@@ -146,10 +148,12 @@ fn read(file: &str) -> String {
     fs::read_to_string(root().join(file)).expect(file)
 }
 
-/// Returns the default policy, with the example pathways.
+/// Returns the default policy, with the default pathways and queues written out.
 fn default_policy() -> Value {
-    let files = ["crates/input/src/policy/shipped.toml", "crates/input/src/policy/pathways.toml"];
-    Value::Table(files.map(read).concat().parse().expect("the policy is TOML"))
+    let sample = run(cupo(&["policy", "sample", "--pathways"])).expect_success();
+    let rate = QueueRule::DEFAULT.default_rate;
+    let text = format!("{sample}[routing.queues]\ndefault_emergencies_per_hour = {rate}");
+    Value::Table(text.parse().expect("the policy is TOML"))
 }
 
 fn lookup<'a>(policy: &'a Value, setting: &str) -> Option<&'a Value> {

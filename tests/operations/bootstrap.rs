@@ -1,7 +1,7 @@
 //! Tests cluster bootstrap, which is complete only once a policy is installed. Bootstrap needs an
 //! operator as author, resumes if interrupted, and cannot be repeated once finished.
 
-use crate::support::Cluster;
+use crate::support::{Cluster, SyntheticCountry, wait_until};
 
 const INIT_ARGS: [&str; 2] = ["cluster", "init"];
 const OPERATOR_ARGS: [&str; 2] = ["--author", "operator:1"];
@@ -50,4 +50,42 @@ async fn interrupted_bootstrap_resumes_with_a_policy() {
         (Some(5), Some("MEMBERSHIP_REFUSED")),
         "{output:?}"
     );
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn cluster_books_nobody_until_it_has_a_policy() {
+    let mut cluster = Cluster::configure_one_node().await;
+    cluster.nodes[0].requires_policy = true;
+    cluster.bootstrap_without_policy().await;
+    let country = SyntheticCountry::create(&cluster.client(), 1, 1).await;
+    let cli = async |line: &str| cluster.cli(&line.split(' ').collect::<Vec<_>>()).await;
+
+    let book = format!("booking create {} --author desk:1", country.ward());
+    let refer =
+        "referral request --kind bed --area general --triage red --near 17,-96 --author desk:1";
+    for level in ["first", "newest"] {
+        for line in [&book, refer] {
+            let output = cli(line).await;
+            assert_eq!(
+                output.stderr_field("reason"),
+                Some("POLICY_MISSING"),
+                "{level}: {output:?}"
+            );
+        }
+        cli("cluster upgrade --author operator:1").await.expect_success();
+    }
+    let health = cli("cluster health").await;
+    assert!(health.code == Some(1) && health.out.contains("CupoPolicyAbsent"), "{health:?}");
+
+    cli("cluster init --author operator:1").await.expect_success();
+    assert_ne!(cli(&book).await.stderr_field("reason"), Some("POLICY_MISSING"));
+    let shown = cli("policy show").await.expect_success();
+    assert_eq!(shown.matches("approved = false").count(), 5, "{shown}");
+
+    wait_until("the health report names the unapproved rules", async || {
+        let health = cli("cluster health").await.out;
+        assert!(!health.contains("CupoPolicyAbsent"), "{health}");
+        health.contains("pathways.heart-attack") && health.contains("routing.queues")
+    })
+    .await;
 }

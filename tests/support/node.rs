@@ -24,6 +24,9 @@ pub struct Node {
     /// A command that wraps the binary, for example to set resource limits. Empty by default. It
     /// must `exec` the binary, not run it as a child.
     pub wrapper: Vec<String>,
+    /// Whether the node books only once the cluster has a policy, as in production. It is off by
+    /// default, so that a test without a policy can book for people who are not registered.
+    pub requires_policy: bool,
     /// The data directory.
     pub data_dir: PathBuf,
     /// The file that receives stdout and stderr.
@@ -41,6 +44,7 @@ impl Node {
             cluster_config: None,
             program: None,
             wrapper: Vec::new(),
+            requires_policy: false,
             data_dir: directory.join(name),
             log: directory.join(format!("{name}.log")),
             child: None,
@@ -69,6 +73,9 @@ impl Node {
         command.arg(&self.config);
         if let Some(file) = &self.cluster_config {
             command.arg("--cluster-file").arg(file);
+        }
+        if !self.requires_policy {
+            command.env("BENCH_WITHOUT_POLICY", "1");
         }
         command.stdin(Stdio::null()).stdout(out).stderr(err);
         self.child = Some(command.spawn().expect("the binary starts"));

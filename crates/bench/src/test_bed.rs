@@ -91,7 +91,8 @@ impl TestBed {
         if secured {
             login::lift_rate_limits(&layout)?;
         }
-        let servers = Servers::start(&layout, program, RESTART_PAUSE, &workspace.server_events)?;
+        let servers =
+            Servers::start_for_bench(&layout, program, RESTART_PAUSE, &workspace.server_events)?;
         let addresses = servers.addresses();
         let disks = layout.nodes().iter().map(|node| node.data.clone()).collect();
         let connections = Connections::new(&addresses, 1)?;

@@ -29,8 +29,8 @@ pub use node::{Admission, Fhir, Node, NodeFlags, Tls};
 pub use origin::SourcedValue;
 pub use sites::is_site_name;
 pub use variables::{
-    EXIT_WITH_STDIN_VARIABLE, UnknownVariable, known_variables, reject_unknown,
-    unknown_in_environment,
+    EXIT_WITH_STDIN_VARIABLE, UnknownVariable, WITHOUT_POLICY_VARIABLE, known_variables,
+    reject_unknown, unknown_in_environment,
 };
 
 #[cfg(test)]

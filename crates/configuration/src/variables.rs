@@ -7,6 +7,10 @@ use super::origin::{config_keys, most_similar_name};
 /// The prefix of all of cupo's variables.
 const CUPO_VARIABLE_PREFIX: &str = "CUPO_";
 
+/// The variable by which the benchmarks and tests let a node book while its cluster has no policy.
+/// It lacks the prefix, because the releases that a benchmark compares reject unknown variables.
+pub const WITHOUT_POLICY_VARIABLE: &str = "BENCH_WITHOUT_POLICY";
+
 /// The variables that are not part of a node's configuration.
 const COMMON_VARIABLES: [&str; 9] = [
     "CUPO_AUTHOR",

@@ -36,16 +36,11 @@ pub async fn install_default_policy(connections: &Connections) -> Result<(), ton
 
 /// Returns the default policy with all its rules in force immediately. Unlike the default, this
 /// policy never requires a request to name a person, because the demo's searches are anonymous.
-/// It also ranks emergencies by hospitals' queues, and has the example pathways.
 #[must_use]
 pub fn immediate_policy() -> v1::Policy {
     let mut policy = policy::default_policy();
     policy.rules.iter_mut().for_each(|rule| rule.from_time = None);
     policy.person_required_time = None;
-    policy.pathways = policy::example_pathways();
-    if let Some(routing) = &mut policy.routing {
-        routing.queues = Some(v1::QueueRule { default_emergencies_per_hour: 12 });
-    }
     policy
 }
 

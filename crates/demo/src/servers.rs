@@ -90,6 +90,30 @@ impl Servers {
         restart_pause: Duration,
         events: &mpsc::UnboundedSender<ServerEvent>,
     ) -> io::Result<Self> {
+        Self::spawn(layout, other_program, restart_pause, events, true)
+    }
+
+    /// Like [`Self::start`], but the servers book even without a policy, and so for people who are
+    /// not registered.
+    ///
+    /// # Errors
+    /// Fails if a process cannot be spawned.
+    pub fn start_for_bench(
+        layout: &Layout,
+        other_program: Option<&Path>,
+        restart_pause: Duration,
+        events: &mpsc::UnboundedSender<ServerEvent>,
+    ) -> io::Result<Self> {
+        Self::spawn(layout, other_program, restart_pause, events, false)
+    }
+
+    fn spawn(
+        layout: &Layout,
+        other_program: Option<&Path>,
+        restart_pause: Duration,
+        events: &mpsc::UnboundedSender<ServerEvent>,
+        requires_policy: bool,
+    ) -> io::Result<Self> {
         let program = other_program.map_or_else(std::env::current_exe, |file| Ok(file.into()))?;
         let mut servers = Vec::new();
         for node in layout.nodes() {
@@ -97,6 +121,7 @@ impl Servers {
                 node: node.number,
                 program: program.clone(),
                 exits_with_parent: other_program.is_none(),
+                requires_policy,
                 config: node.config.clone(),
                 log: node.log.clone(),
             };
@@ -161,6 +186,7 @@ struct ProcessSpec {
     program: PathBuf,
     /// Whether to ask the program to exit with this one. Earlier releases reject that request.
     exits_with_parent: bool,
+    requires_policy: bool,
     config: PathBuf,
     log: PathBuf,
 }
@@ -184,6 +210,9 @@ impl ProcessSpec {
             // Remove the unknown environment variable, because a server would refuse to start with
             // it. The user has already been warned about it.
             command.env_remove(unknown.name);
+        }
+        if !self.requires_policy {
+            command.env(configuration::WITHOUT_POLICY_VARIABLE, "1");
         }
         command
             .args(["--lang", process::current().code()])
@@ -274,6 +303,7 @@ mod tests {
             node: 1,
             program: "cupo".into(),
             exits_with_parent: true,
+            requires_policy: true,
             config: path.clone(),
             log: path,
         };

@@ -48,7 +48,15 @@ async fn service_samples(gateway: &GatewayState) -> Samples {
     }
     let replica = gateway.replica.clone();
     let now = gateway.replica.clock().now();
-    gateway.monitor.service.get(move || service::measure(&replica.view(), now)).await
+    let mut samples =
+        gateway.monitor.service.get(move || service::measure(&replica.view(), now)).await;
+
+    // Not cached, so that a cluster is healthy as soon as `cupo cluster init` ends.
+    if gateway.settings.requires_policy {
+        let has_policy = gateway.replica.with_latest_view(|view| view.policy().is_some());
+        samples.set(metric::POLICY_INSTALLED, has_policy);
+    }
+    samples
 }
 
 fn add_raft_metrics(samples: &mut Samples, gateway: &GatewayState, status: &Status) {

@@ -52,6 +52,9 @@ pub struct Settings {
     pub staleness_default: Duration,
     /// Whether this node runs the referral dispatcher while it is leader.
     pub runs_dispatcher: bool,
+    /// Whether bookings and referrals are rejected while the cluster has no policy. Only benchmarks
+    /// and tests turn this off, to book people who are not registered.
+    pub requires_policy: bool,
     /// The pace and progress of the sweeps that look for unsent messages.
     pub message_sweeps: Arc<MessageSweeps>,
     /// The operator's measured travel times, which replace estimates in searches and
@@ -180,6 +183,7 @@ impl Default for Settings {
             authenticator: None,
             proxies: Vec::new(),
             runs_dispatcher: true,
+            requires_policy: true,
             message_sweeps: Arc::default(),
             travel_times: Arc::default(),
             data_directory: None,

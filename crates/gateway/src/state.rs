@@ -3,6 +3,7 @@
 
 use crate::access::living_patient::LivingPatient;
 use crate::access::{Authentication, CallerIdentity, Resource, decide, operations, permissions};
+use crate::admission::policy_guard::check_policy_exists;
 use crate::admission::{Admission, Admitted, CallContext, InvalidCredentials, Quotas};
 use crate::bed_monitor::BedMonitor;
 use crate::control::NodeControl;
@@ -224,6 +225,10 @@ impl GatewayState {
         priority: Option<Priority>,
         deadline: Instant,
     ) -> Result<Vec<Applied>, ApiError> {
+        if self.settings.requires_policy {
+            check_policy_exists(&self.replica, &commands, deadline).await?;
+        }
+
         let patients: Vec<_> =
             commands.iter().map(|it| LivingPatient::all_of(&it.operation)).collect();
         let applied = match priority {

@@ -303,6 +303,7 @@ fn gateway_settings(config: &Configuration, signer: Signer) -> gateway::Settings
         data_directory: Some(config.node.data.clone()),
         occupancy_thresholds: config.node.occupancy.thresholds(),
         diagnostics: Some(Arc::new(ProcessDiagnostics)),
+        requires_policy: std::env::var_os(configuration::WITHOUT_POLICY_VARIABLE).is_none(),
         attestation: Some(SigningIdentity {
             cluster: config.cluster.name.clone(),
             node: config.node.node,

@@ -95,7 +95,7 @@ pub fn simulate(city: &City, options: &Options) -> Result<Results, String> {
         return Err("the file needs a facility besides the receiving hospitals, as a site".into());
     }
     let plain = Network::new(city, options, None)?;
-    let queued = Network::new(city, options, Some(QueueRule::default()))?;
+    let queued = Network::new(city, options, Some(QueueRule::new(0)))?;
     let mut rng = SeededRng::new(options.seed, 0);
     let mut results = Results::default();
     for _ in 0..options.incidents {

@@ -34,7 +34,9 @@ impl Network {
     pub fn new(city: &City, options: &Options, queues: Option<QueueRule>) -> Result<Self, String> {
         let mut policy = ExchangeMode::policy();
         policy.person_required = Moment::MAX;
-        policy.routing.queues = AddedField(queues);
+        policy.routing.queues = AddedField(
+            queues.or(Some(QueueRule { disabled: AddedField(Some(true)), ..QueueRule::DEFAULT })),
+        );
         let mut ledger = Ledger::new(INCARNATION);
         apply(&mut ledger, Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }))?;
         apply(&mut ledger, Operation::PutPolicy(PutPolicy { replaces: None, policy }))?;

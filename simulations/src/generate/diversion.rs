@@ -4,7 +4,7 @@ use super::draft::CommandDraft;
 use ledger::Operation;
 use ledger::limits::SATURATION_SECONDS_MAX;
 use ledger::model::{
-    AddedField, Capability, CapabilityHours, CapabilitySet, DeclaredCapability,
+    AddedField, Capability, CapabilityHours, CapabilitySet, DeclaredCapability, DisabledPathways,
     FacilityCapabilities, Feature, Moment, Pathway, PathwayRule, PathwayTable, SuspensionReason,
     SuspensionTarget, TreatmentTier,
 };
@@ -59,7 +59,17 @@ impl CommandDraft<'_> {
 
     pub fn pathway_table(&mut self) -> AddedField<Arc<PathwayTable>> {
         let is_set = self.model.level.supports(Feature::Pathways) && !self.rng.once_in(4);
-        AddedField(is_set.then(|| Arc::new(PathwayTable { rules: vec![self.pathway_rule()] })))
+        if !is_set {
+            return AddedField(None);
+        }
+
+        let mut table = PathwayTable::default();
+        if self.model.level.supports(Feature::EmergencyDefaults) && self.rng.once_in(4) {
+            table.disabled.0 = Some(DisabledPathways { pathways: vec![Pathway::Stroke] });
+        } else {
+            table.rules.push(self.pathway_rule());
+        }
+        AddedField(Some(Arc::new(table)))
     }
 
     pub fn maybe_add_treatment(&mut self, mut offering: Offering) -> Offering {

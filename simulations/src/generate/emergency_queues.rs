@@ -26,7 +26,15 @@ impl CommandDraft<'_> {
 
     pub fn queue_rule(&mut self) -> AddedField<QueueRule> {
         let is_on = self.model.level.supports(Feature::EmergencyQueues) && !self.rng.once_in(4);
-        AddedField(is_on.then(|| QueueRule { default_rate: self.rng.one_of([0, 1, 4]) }))
+        if !is_on {
+            return AddedField(None);
+        }
+
+        let mut rule = QueueRule::new(self.rng.one_of([0, 1, 4]));
+        if self.model.level.supports(Feature::EmergencyDefaults) {
+            rule.disabled.0 = self.rng.once_in(4).then_some(true);
+        }
+        AddedField(Some(rule))
     }
 
     /// Sometimes gives an emergency's candidates their own costs, and has them ranked again.

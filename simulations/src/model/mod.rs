@@ -409,6 +409,7 @@ fn required_level(operation: &Operation) -> u16 {
     let offering = referrals::offering_of(operation);
 
     match operation {
+        _ if referrals::emergency_queues::overrides_defaults(operation) => 13,
         _ if uses_level_twelve(operation) => 12,
         Operation::LinkPerson(it) if it.grants_sign_in.0.is_some() => 11,
         Operation::RequestReferral(it) if it.summary.0.is_some() => 11,

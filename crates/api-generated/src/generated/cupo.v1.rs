@@ -2484,6 +2484,7 @@ pub enum ErrorReason {
     NothingToDecide = 141,
     UnknownJustification = 142,
     PolicyMoved = 143,
+    PolicyMissing = 930,
     RoleMissing = 144,
     WitnessMissing = 145,
     NoEnvelope = 146,
@@ -2754,6 +2755,7 @@ impl ErrorReason {
             Self::NothingToDecide => "ERROR_REASON_NOTHING_TO_DECIDE",
             Self::UnknownJustification => "ERROR_REASON_UNKNOWN_JUSTIFICATION",
             Self::PolicyMoved => "ERROR_REASON_POLICY_MOVED",
+            Self::PolicyMissing => "ERROR_REASON_POLICY_MISSING",
             Self::RoleMissing => "ERROR_REASON_ROLE_MISSING",
             Self::WitnessMissing => "ERROR_REASON_WITNESS_MISSING",
             Self::NoEnvelope => "ERROR_REASON_NO_ENVELOPE",
@@ -3023,6 +3025,7 @@ impl ErrorReason {
             "ERROR_REASON_NOTHING_TO_DECIDE" => Some(Self::NothingToDecide),
             "ERROR_REASON_UNKNOWN_JUSTIFICATION" => Some(Self::UnknownJustification),
             "ERROR_REASON_POLICY_MOVED" => Some(Self::PolicyMoved),
+            "ERROR_REASON_POLICY_MISSING" => Some(Self::PolicyMissing),
             "ERROR_REASON_ROLE_MISSING" => Some(Self::RoleMissing),
             "ERROR_REASON_WITNESS_MISSING" => Some(Self::WitnessMissing),
             "ERROR_REASON_NO_ENVELOPE" => Some(Self::NoEnvelope),
@@ -13525,6 +13528,8 @@ pub struct Policy {
     pub capabilities: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
     #[prost(message, repeated, tag = "31")]
     pub pathways: ::prost::alloc::vec::Vec<PathwayRule>,
+    #[prost(enumeration = "Pathway", repeated, tag = "55")]
+    pub disabled_pathways: ::prost::alloc::vec::Vec<i32>,
     #[prost(uint32, tag = "53")]
     pub ended_consent_days: u32,
     #[prost(bool, optional, tag = "54")]
@@ -13633,6 +13638,10 @@ pub struct Routing {
 pub struct QueueRule {
     #[prost(uint32, tag = "1")]
     pub default_emergencies_per_hour: u32,
+    #[prost(bool, tag = "2")]
+    pub approved: bool,
+    #[prost(bool, tag = "3")]
+    pub disabled: bool,
 }
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Detour {
@@ -26639,6 +26648,8 @@ pub struct GetEmergencyQueueResponse {
     pub stated: bool,
     #[prost(bool, tag = "3")]
     pub affects_ranking: bool,
+    #[prost(bool, tag = "8")]
+    pub rule_unapproved: bool,
     #[prost(uint32, tag = "4")]
     pub incoming: u32,
     #[prost(uint32, tag = "5")]

@@ -9,8 +9,8 @@ use i18n::{Texts, t};
 use ledger::View;
 use ledger::limits::REQUEST_SKEW_SECONDS_MAX;
 use ledger::model::{
-    AddedField, CapabilitySet, Moment, Need, Pathway, PathwayRule, PathwayTable, Policy, Treatment,
-    TreatmentTier,
+    AddedField, CapabilitySet, DisabledPathways, Moment, Need, Pathway, PathwayRule, PathwayTable,
+    Treatment, TreatmentTier,
 };
 use prost_types::Duration;
 use std::sync::Arc;
@@ -101,7 +101,22 @@ pub(crate) fn parse_table(
         }
         rules.push(rule);
     }
-    Ok(AddedField((!rules.is_empty()).then(|| Arc::new(PathwayTable { rules }))))
+
+    let field = "disabled_pathways";
+    let mut pathways = Vec::new();
+    for number in &policy.disabled_pathways {
+        let pathway = parse_enum(field, *number, Pathway::from_number)?;
+        if rules.iter().any(|rule| rule.pathway == pathway) {
+            return Err(FieldError::inconsistent(field, t!("pathway-disabled-with-rule")));
+        }
+        if !pathways.contains(&pathway) {
+            pathways.push(pathway);
+        }
+    }
+
+    let disabled = AddedField((!pathways.is_empty()).then_some(DisabledPathways { pathways }));
+    let table = PathwayTable { rules, disabled };
+    Ok(AddedField((table != PathwayTable::default()).then(|| Arc::new(table))))
 }
 
 fn parse_rule(input: &v1::PathwayRule, added: &[String]) -> Result<PathwayRule, FieldError> {
@@ -172,9 +187,11 @@ pub fn codes(set: CapabilitySet) -> Vec<String> {
     set.iter().map(|it| it.to_string()).collect()
 }
 
-pub(crate) fn rule_messages(policy: &Policy) -> Vec<v1::PathwayRule> {
+/// Converts a pathway's rule to a message.
+#[must_use]
+pub fn rule_message(rule: PathwayRule) -> v1::PathwayRule {
     let duration = |seconds: u32| Duration { seconds: seconds.into(), nanos: 0 };
-    let message = |rule: &PathwayRule| v1::PathwayRule {
+    v1::PathwayRule {
         pathway: rule.pathway as i32,
         capabilities: codes(rule.primary),
         within: Some(duration(rule.limit_seconds)),
@@ -182,8 +199,7 @@ pub(crate) fn rule_messages(policy: &Policy) -> Vec<v1::PathwayRule> {
         door_to_treatment: rule.door_seconds.0.map(duration),
         fallback: codes(rule.fallback),
         approved: rule.is_approved,
-    };
-    policy.pathways.0.iter().flat_map(|table| &table.rules).map(message).collect()
+    }
 }
 
 /// Converts a treatment to a message.

@@ -4,6 +4,7 @@ use crate::convert::{diversion, pathway, person, referral_times, request};
 use crate::input::{FieldError, Problem};
 use crate::validate::{check_max_count, narrow, parse_enum};
 use crate::{time, v1};
+use ledger::View;
 use ledger::limits::{COHORTS_MAX, FEED_SENDERS_MAX, MEXICAN_STATE_COUNT, POLICY_RULES_MAX};
 use ledger::model::{
     Action, Actions, AddedField, BasisKind, Cohort, Detour, Disposition, EvidenceRules, Feeders,
@@ -167,7 +168,11 @@ fn parse_routing(input: &v1::Routing) -> Result<Routing, FieldError> {
 
 fn parse_queue_rule(input: v1::QueueRule) -> Result<QueueRule, FieldError> {
     let rate = narrow::<u8>("default_emergencies_per_hour", input.default_emergencies_per_hour);
-    Ok(QueueRule { default_rate: rate.map_err(|error| error.within("queues"))? })
+    Ok(QueueRule {
+        default_rate: rate.map_err(|error| error.within("queues"))?,
+        approved: AddedField(input.approved.then_some(true)),
+        disabled: AddedField(input.disabled.then_some(true)),
+    })
 }
 
 fn parse_detour(input: &v1::Detour) -> Result<Detour, FieldError> {
@@ -229,7 +234,19 @@ fn moment(
     input.map_or(Ok(default), |input| time::moment(field, input))
 }
 
-/// Converts a policy to a message.
+/// Converts the policy in force to a message, with the default rules that apply to it.
+#[must_use]
+pub fn active_message(view: &View) -> Option<v1::Policy> {
+    let (_, policy) = view.policy()?;
+    let queues = AddedField(view.queue_rule()).or(&policy.routing.queues);
+    Some(v1::Policy {
+        pathways: view.pathway_rules().map(pathway::rule_message).collect(),
+        routing: Some(routing_message(&Routing { queues, ..policy.routing.clone() })),
+        ..message(policy)
+    })
+}
+
+/// Converts a policy to a message, as it is stored.
 #[must_use]
 pub fn message(policy: &Policy) -> v1::Policy {
     let length = |seconds: u32| Some(Duration { seconds: seconds.into(), nanos: 0 });
@@ -237,6 +254,7 @@ pub fn message(policy: &Policy) -> v1::Policy {
         .into_iter()
         .filter(|role| policy.order_roles.has(*role));
     let unaffiliated = policy.unaffiliated.as_ref();
+    let table = policy.pathways.0.as_deref().cloned().unwrap_or_default();
     v1::Policy {
         source: policy.source.to_string(),
         rules: policy.rules.iter().map(rule_message).collect(),
@@ -264,7 +282,8 @@ pub fn message(policy: &Policy) -> v1::Policy {
             .flat_map(|added| &added.codes)
             .map(ToString::to_string)
             .collect(),
-        pathways: pathway::rule_messages(policy),
+        disabled_pathways: table.disabled().iter().map(|it| *it as i32).collect(),
+        pathways: table.rules.into_iter().map(pathway::rule_message).collect(),
         enforce_jobs: policy.enforce_jobs.0,
         ended_consent_days: policy.ended_consent_days.0.map_or(0, u32::from),
         routing: Some(routing_message(&policy.routing)),
@@ -301,10 +320,17 @@ fn routing_message(routing: &Routing) -> v1::Routing {
         divergence_seconds: routing.divergence_seconds,
         crossing_seconds: routing.crossing_seconds,
         newcomer_seconds: routing.newcomer_seconds,
-        queues: routing
-            .queues
-            .0
-            .map(|rule| v1::QueueRule { default_emergencies_per_hour: rule.default_rate.into() }),
+        queues: routing.queues.0.map(queue_rule_message),
+    }
+}
+
+/// Converts a rule for emergency queues to a message.
+#[must_use]
+pub fn queue_rule_message(rule: QueueRule) -> v1::QueueRule {
+    v1::QueueRule {
+        default_emergencies_per_hour: rule.default_rate.into(),
+        approved: rule.is_approved(),
+        disabled: rule.is_disabled(),
     }
 }
 

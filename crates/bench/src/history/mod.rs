@@ -54,7 +54,8 @@ struct Node<'a> {
 pub async fn measure(args: &HistoryArgs, workspace: &Workspace) -> Result<(), DemoError> {
     let layout = Layout::create(&workspace.directory)?;
     let program = args.program.as_deref();
-    let servers = Servers::start(&layout, program, RESTART_PAUSE, &workspace.server_events)?;
+    let servers =
+        Servers::start_for_bench(&layout, program, RESTART_PAUSE, &workspace.server_events)?;
     let addresses = servers.addresses()[..1].to_vec();
     let connections = Connections::new(&addresses, 1)?;
     bootstrap_cluster(&connections, &addresses).await?;

@@ -60,7 +60,8 @@ pub async fn measure(args: &NationalArgs, workspace: &Workspace) -> Result<(), D
     let layout = Layout::create(&workspace.directory)?;
     let program = args.program.as_deref();
     seed::run_in_child(&layout.nodes()[0].config, args.country, program).await?;
-    let servers = Servers::start(&layout, program, RESTART_PAUSE, &workspace.server_events)?;
+    let servers =
+        Servers::start_for_bench(&layout, program, RESTART_PAUSE, &workspace.server_events)?;
     let addresses = servers.addresses();
     let first = Connections::new(&addresses[..1], 1)?;
     wait_until_ready(&first).await?;

@@ -131,7 +131,8 @@ impl Country {
         login::lift_rate_limits(&layout)?;
         let workplaces = seed::run_in_child(&layout.nodes()[0].config, size).await?;
 
-        let servers = Servers::start(&layout, None, RESTART_PAUSE, &workspace.server_events)?;
+        let servers =
+            Servers::start_for_bench(&layout, None, RESTART_PAUSE, &workspace.server_events)?;
         let addresses = servers.addresses();
         let first = Connections::new(&addresses[..1], 1)?;
         wait_until_ready(&first).await?;

@@ -74,7 +74,7 @@ pub(super) async fn run(context: &Context, command: &PolicyCommand) -> Result<Ex
         PolicyCommand::Sample { pathways } => {
             std::io::stdout().write_all(policy::DEFAULT_TOML.as_bytes())?;
             if *pathways {
-                std::io::stdout().write_all(policy::EXAMPLE_PATHWAYS_TOML.as_bytes())?;
+                std::io::stdout().write_all(policy::example_pathways_toml().as_bytes())?;
             }
             Ok(Exit::Success)
         }
@@ -97,25 +97,35 @@ async fn replace(
         None => policy::default_policy(),
     };
     let active = get_active(context).await?;
-    if let Some(old) = &active.policy {
-        if file.is_none() && !(old.pathways.is_empty() && old.capabilities.is_empty()) {
-            policy.pathways.clone_from(&old.pathways);
-            policy.capabilities.clone_from(&old.capabilities);
-            context.print_notice(t!("change-policy-keeps-pathways").into());
-        }
-        let new =
-            v1::Policy { enforce_jobs: policy.enforce_jobs.or(old.enforce_jobs), ..policy.clone() };
-        print_policy_differences(context, old, &new)?;
+    if let Some(old) = active.policy.as_ref().filter(|_| file.is_none()) {
+        keep_clinical_rules(&mut policy, old);
+        context.print_notice(t!("change-policy-keeps-pathways").into());
     }
 
-    let request = put_request(context, policy, replaces.unwrap_or(active.version));
-    Preview::show(context, Change::PutPolicy(request.clone()), dry_run).await?;
+    let request = put_request(context, policy.clone(), replaces.unwrap_or(active.version));
+    let mut preview = Preview::new(dry_run);
+    preview.add(context, Change::PutPolicy(request.clone())).await?;
+    if let Some(old) = &active.policy {
+        // The cluster adds the settings that the file inherits or leaves to their defaults.
+        print_policy_differences(context, old, preview.policy.as_ref().unwrap_or(&policy))?;
+    }
+    preview.print(context);
     if !dry_run {
         let response = request!(context, send, PolicyServiceClient::put_policy, request)?;
         context.print_record(&APPLIED, &applied_row(&response))?;
         print_undo_hint(context, Some(response.revision)).await;
     }
     Ok(Exit::Success)
+}
+
+/// Copies the rules that a physician approves, and the capabilities that they may require.
+fn keep_clinical_rules(policy: &mut v1::Policy, active: &v1::Policy) {
+    policy.pathways.clone_from(&active.pathways);
+    policy.disabled_pathways.clone_from(&active.disabled_pathways);
+    policy.capabilities.clone_from(&active.capabilities);
+    if let (Some(routing), Some(active)) = (&mut policy.routing, &active.routing) {
+        routing.queues = active.queues;
+    }
 }
 
 /// Installs the default policy in a cluster that has none, and returns its version. Also registers

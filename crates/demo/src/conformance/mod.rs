@@ -11,6 +11,7 @@ mod verdict;
 mod ward;
 
 use crate::bootstrap::bootstrap_cluster;
+use crate::people::install_immediate_policy;
 use crate::{Connections, DemoError, Layout, Logins, Servers, StopSignals};
 use errors::Exit;
 use i18n::{Language, localize, t};
@@ -72,6 +73,7 @@ async fn check(
     let connections = Connections::new(&addresses, 1)?;
     bootstrap_cluster(&connections, &addresses).await?;
     let ward = TestWard::register(&addresses).await?;
+    install_immediate_policy(&connections).await?;
     let link = Link::listen().await?;
     let token = logins.issue_token("client", CLIENT_AUTHOR, Clues::parse(CLUES).ok(), None)?;
     let program = Program::new(&arguments.command, link.address(), &token);

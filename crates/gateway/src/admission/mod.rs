@@ -14,6 +14,7 @@ mod expiring_certificates;
 mod layer;
 mod low_priority;
 mod origin;
+pub(crate) mod policy_guard;
 mod queue;
 mod quotas;
 mod rate_limiter;

@@ -191,6 +191,10 @@ metrics! {
             "The time until a retention that the policy shortened starts to destroy data.";
         POLICY_MISSING: Gauge "cupo_policy_setting_missing" [setting]
             "1 for each safety setting that the policy lacks and the feature level supports.";
+        POLICY_INSTALLED: Gauge "cupo_policy_installed" []
+            "1 if the cluster has a policy, without which it books nobody.";
+        POLICY_UNAPPROVED: Gauge "cupo_policy_rule_unapproved" [rule]
+            "1 for each pathway or queue rule in force that no physician has approved.";
         REFERRALS_SEARCHING: Gauge "cupo_referrals_searching" []
             "Referrals that are waiting for a bed.";
         REFERRALS_OVERDUE: Gauge "cupo_referrals_overdue" [urgency]

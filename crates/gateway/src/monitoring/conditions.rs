@@ -173,6 +173,16 @@ pub(crate) const CONDITIONS: &[Condition] = &[
         ..CRITICAL
     },
     Condition {
+        name: "CupoPolicyAbsent",
+        is_cluster_wide: true,
+        measure: Value(metric::POLICY_INSTALLED),
+        threshold: Below(1.0),
+        pending_seconds: 60,
+        cause: |_, _| t!("health-policy-absent").into(),
+        remedy: t!("health-policy-absent-remedy"),
+        ..CRITICAL
+    },
+    Condition {
         name: "CupoTimeUnconfirmed",
         measure: Value(metric::TIME_UNCONFIRMED),
         needs_log_line: true,
@@ -536,6 +546,15 @@ pub(crate) const CONDITIONS: &[Condition] = &[
         measure: Value(metric::RESTART_NEEDED),
         cause: |_, _| t!("health-restart-needed").into(),
         remedy: t!("health-restart-needed-remedy"),
+        ..WARNING
+    },
+    Condition {
+        name: "CupoRuleUnapproved",
+        severity: Notice,
+        is_cluster_wide: true,
+        measure: Value(metric::POLICY_UNAPPROVED),
+        cause: |rule, _| t!("health-rule-unapproved", rule),
+        remedy: t!("health-rule-unapproved-remedy"),
         ..WARNING
     },
     Condition {

@@ -1,11 +1,12 @@
 //! Computes the metrics about the policy in force.
 
-use super::catalogue::{POLICY_MISSING, RETENTION_GRACE};
+use super::catalogue::{POLICY_MISSING, POLICY_UNAPPROVED, RETENTION_GRACE};
 use super::samples::Samples;
 use ledger::View;
 use ledger::model::{Feature, FeatureLevel, Moment, Pathway, Policy};
 
-/// Adds the retentions that are about to get shorter, and the missing safety settings.
+/// Adds the retentions that are about to get shorter, the missing safety settings, and the rules
+/// that await a physician's approval.
 pub(super) fn add(samples: &mut Samples, view: &View, now: Moment) {
     let Some((_, policy)) = view.policy() else { return };
     for (setting, start) in Policy::RETENTION_SETTINGS.into_iter().zip(view.retention_cuts(now)) {
@@ -17,6 +18,24 @@ pub(super) fn add(samples: &mut Samples, view: &View, now: Moment) {
     for setting in missing_settings(policy, view.level()) {
         samples.add(POLICY_MISSING, &[setting], true);
     }
+    for rule in unapproved_rules(policy, view.level()) {
+        samples.add(POLICY_UNAPPROVED, &[rule], true);
+    }
+}
+
+/// Returns the rules in force that no physician has approved, by their keys in the policy file.
+fn unapproved_rules(policy: &Policy, level: FeatureLevel) -> Vec<&'static str> {
+    let pathways = policy.pathway_rules(level).filter(|rule| !rule.is_approved);
+    let pathways = pathways.map(|rule| match rule.pathway {
+        Pathway::HeartAttack => "pathways.heart-attack",
+        Pathway::Stroke => "pathways.stroke",
+        Pathway::Obstetric => "pathways.obstetric",
+        Pathway::Trauma => "pathways.trauma",
+    });
+
+    // A lower level cannot record the approval of the queues.
+    let queues = policy.queue_rule(level).filter(|_| level.supports(Feature::EmergencyDefaults));
+    pathways.chain(queues.filter(|rule| !rule.is_approved()).map(|_| "routing.queues")).collect()
 }
 
 /// Returns the safety settings that a policy from an earlier release lacks, because an upgrade
@@ -52,13 +71,14 @@ fn missing_settings(policy: &Policy, level: FeatureLevel) -> Vec<&'static str> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use input::policy::{DEFAULT_TOML, EXAMPLE_PATHWAYS_TOML};
+    use input::policy::{DEFAULT_TOML, example_pathways_toml};
     use ledger::operations::{PutPolicy, RaiseLevel};
     use ledger::{Command, Operation, Outcome};
 
     /// Returns the shipped policy with the example pathways, without the lines with these keys.
     fn shipped_without(keys: &[&str]) -> Policy {
-        let lines = DEFAULT_TOML.lines().chain(EXAMPLE_PATHWAYS_TOML.lines());
+        let pathways = example_pathways_toml();
+        let lines = DEFAULT_TOML.lines().chain(pathways.lines());
         let kept: Vec<_> =
             lines.filter(|line| !keys.iter().any(|key| line.starts_with(key))).collect();
         let message = input::policy::read(&kept.join("\n")).unwrap();
@@ -74,6 +94,27 @@ mod tests {
         assert_eq!(missing_settings(&old, FeatureLevel(10)), [""; 0]);
         assert_eq!(missing_settings(&old, FeatureLevel(11)), at_eleven);
         assert_eq!(missing_settings(&old, FeatureLevel(12))[3..], ["pathways.door_to_treatment"]);
+    }
+
+    #[test]
+    fn rules_are_reported_until_they_are_approved_or_disabled() {
+        let unapproved = |text: String, level| {
+            let message = input::policy::read(&text).unwrap();
+            unapproved_rules(&api::convert::policy::read(Some(&message)).unwrap(), level)
+        };
+        let newest = FeatureLevel::NEWEST;
+
+        assert_eq!(unapproved(DEFAULT_TOML.into(), FeatureLevel(12)), [""; 0]);
+        assert_eq!(unapproved(DEFAULT_TOML.into(), newest).len(), 5);
+
+        let approved = example_pathways_toml().replace("approved = false", "approved = true");
+        assert_eq!(unapproved(format!("{DEFAULT_TOML}{approved}"), newest), ["routing.queues"]);
+
+        let disabled = "disabled_pathways = ['heart-attack', 'obstetric', 'trauma']";
+        for queues in ["approved", "disabled"] {
+            let text = format!("{disabled}\n{DEFAULT_TOML}[routing.queues]\n{queues} = true");
+            assert_eq!(unapproved(text, newest), ["pathways.stroke"]);
+        }
     }
 
     #[test]

@@ -77,7 +77,7 @@ pub(super) fn put_operation(
 ) -> Result<Operation, InputError> {
     let mut requested = input.policy.clone();
     if let Some(requested) = &mut requested {
-        let active = view.policy().map(|(_, active)| policy::message(active));
+        let active = policy::active_message(view);
         policy::keep_omitted_limits(requested, active.as_ref());
     }
     let mut policy = policy::read(requested.as_ref())?;
@@ -132,8 +132,10 @@ async fn get_policy(
             Some(result.ok_or_else(|| FieldError::new("version", problem))?)
         }
     };
+    let is_active = result.map(|(version, _)| version) == view.policy().map(|(version, _)| version);
+    let stored = || result.map(|(_, result)| policy::message(result));
     Ok(v1::GetPolicyResponse {
-        policy: result.map(|(_, result)| policy::message(result)),
+        policy: if is_active { policy::active_message(&view) } else { stored() },
         version: result.map_or(0, |(version, _)| version.0),
         revision: view.revision().0,
     })

@@ -79,6 +79,7 @@ impl AuthenticatedNode {
             authenticator,
             credential_verifier,
             runs_dispatcher: false,
+            requires_policy: false,
             ..crate::people::registry::keys(1)
         };
         let replica = world.nodes[0].replica.clone();

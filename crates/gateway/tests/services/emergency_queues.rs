@@ -18,7 +18,7 @@ async fn set_up(nodes: u64) -> World {
     }
     world.upgrade_to_newest().await;
     let mut routing = input::policy::default_policy().routing.expect("the default weights");
-    routing.queues = Some(v1::QueueRule { default_emergencies_per_hour: 2 });
+    routing.queues = Some(v1::QueueRule { default_emergencies_per_hour: 2, ..Default::default() });
     let request = v1::PutPolicyRequest {
         policy: Some(v1::Policy { routing: Some(routing), ..policy() }),
         author: Some(OPERATOR),

@@ -114,7 +114,7 @@ change-policy-added = Added: { $key } = { $new }
 change-policy-removed = Removed: { $key } = { $old }
 change-policy-changed = Changed: { $key } from { $old } to { $new }
 change-policy-same = The policy is the same as the active one.
-change-policy-keeps-pathways = The built-in policy has no pathways or added capabilities, so the active ones stay. To remove them, give a file.
+change-policy-keeps-pathways = The active pathways, emergency queues and added capabilities stay. To change them, give a file.
 change-erase-person = An erasure destroys this person's identifiers, coverage, details, prescriptions and documents, and revokes their consents. It cannot be undone.
 change-merge-people = A merge gives the first record's identifiers, coverage, consents and bookings to the second. From feature level 12, `cupo person unmerge` undoes it for 30 days.
 change-unknown = there is no such change, or it is more than a week old

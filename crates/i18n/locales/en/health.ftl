@@ -85,6 +85,10 @@ health-retention-shortened = The policy shortens { $setting }, and starts destro
 health-retention-shortened-remedy = If that is a mistake, find it with `cupo change list` and undo it before then.
 health-policy-incomplete = The policy lacks the safety setting { $setting }
 health-policy-incomplete-remedy = Compare `cupo policy show` with `cupo policy sample --pathways`, and add it once it is approved.
+health-policy-absent = The cluster has no policy, so it books and refers nobody
+health-policy-absent-remedy = Run `cupo cluster init`, which installs the default policy.
+health-rule-unapproved = No physician has approved { $rule }, which already routes emergencies
+health-rule-unapproved-remedy = Have a physician review it in `cupo policy show`, set `approved = true`, and run `cupo policy put`.
 health-no-node-responds = No node responds: the cluster is down, or this computer cannot reach it
 health-memory-full = The node uses { $share } of its memory, and may be killed
 health-memory-low = The node uses { $share } of its memory, which leaves little room for checkpoints and growth

@@ -114,7 +114,7 @@ change-policy-added = Se agrega: { $key } = { $new }
 change-policy-removed = Se quita: { $key } = { $old }
 change-policy-changed = Cambia: { $key } de { $old } a { $new }
 change-policy-same = La política es igual a la vigente.
-change-policy-keeps-pathways = La política incluida no tiene rutas de atención ni capacidades adicionales, así que se conservan las vigentes. Para quitarlas, indica un archivo.
+change-policy-keeps-pathways = Se conservan los códigos de emergencia, las filas de urgencias y las capacidades adicionales vigentes. Para cambiarlos, indica un archivo.
 change-erase-person = La cancelación destruye los identificadores, las coberturas, los datos, las recetas y los documentos de esta persona, y revoca sus consentimientos. No se puede deshacer.
 change-merge-people = La fusión pasa los identificadores, las coberturas, los consentimientos y las reservas del primer registro al segundo. Desde el nivel de funciones 12, `cupo person unmerge` la deshace durante 30 días.
 change-unknown = ese cambio no existe o tiene más de una semana

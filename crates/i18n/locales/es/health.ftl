@@ -85,6 +85,10 @@ health-retention-shortened = La política acorta { $setting } y empezará a dest
 health-retention-shortened-remedy = Si es un error, búscalo con `cupo change list` y deshazlo antes de ese plazo.
 health-policy-incomplete = A la política le falta el ajuste de seguridad { $setting }
 health-policy-incomplete-remedy = Compara `cupo policy show` con `cupo policy sample --pathways` y agrégalo cuando esté aprobado.
+health-policy-absent = El clúster no tiene política, así que no reserva ni refiere a nadie
+health-policy-absent-remedy = Ejecuta `cupo cluster init`, que instala la política predeterminada.
+health-rule-unapproved = Ningún médico ha aprobado { $rule }, que ya decide el destino de las urgencias
+health-rule-unapproved-remedy = Pide a un médico que revise la regla en `cupo policy show`, pon `approved = true` y ejecuta `cupo policy put`.
 health-no-node-responds = Ningún nodo responde: el clúster está caído o esta computadora no lo alcanza
 health-memory-full = El nodo usa el { $share } de su memoria y el sistema podría detenerlo
 health-memory-low = El nodo usa el { $share } de su memoria y le queda poco margen para crecer y para los puntos de control

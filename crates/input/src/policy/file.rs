@@ -70,6 +70,8 @@ struct PolicyFile {
     enforce_jobs: Option<bool>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     capabilities: Vec<String>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    disabled_pathways: Vec<String>,
     #[serde(default, skip_serializing_if = "String::is_empty")]
     overdue_within: String,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -85,6 +87,12 @@ struct PolicyFile {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     referral: Option<Referral>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pathways: Vec<PathwayRule>,
+}
+
+/// The `[[pathways]]` tables of a policy file.
+#[derive(Serialize)]
+struct PathwayTables {
     pathways: Vec<PathwayRule>,
 }
 
@@ -138,8 +146,16 @@ struct Routing {
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct QueueRule {
-    #[serde(default)]
+    #[serde(default = "default_rate")]
     default_emergencies_per_hour: u32,
+    #[serde(default)]
+    approved: bool,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    disabled: bool,
+}
+
+fn default_rate() -> u32 {
+    ledger::model::QueueRule::DEFAULT.default_rate.into()
 }
 
 #[derive(Serialize, Deserialize)]
@@ -198,6 +214,11 @@ pub fn read(text: &str) -> Result<v1::Policy, PolicyFileError> {
         ended_consent_days: file.ended_consent_days.unwrap_or(0),
         capabilities: file.capabilities.clone(),
         pathways: file.pathways.iter().map(parse_pathway_rule).collect::<Result<_, _>>()?,
+        disabled_pathways: parse_list(
+            "disabled_pathways",
+            &file.disabled_pathways,
+            values::pathways::parse_pathway,
+        )?,
         overdue_within: match file.overdue_within.as_str() {
             "" => None,
             input => parse_duration("overdue_within", input)?,
@@ -239,6 +260,8 @@ fn routing_from_file(file: Routing) -> v1::Routing {
         newcomer_seconds: file.newcomer_seconds,
         queues: file.queues.map(|rule| v1::QueueRule {
             default_emergencies_per_hour: rule.default_emergencies_per_hour,
+            approved: rule.approved,
+            disabled: rule.disabled,
         }),
     }
 }
@@ -344,6 +367,7 @@ pub fn to_toml(policy: &v1::Policy) -> Result<String, toml::ser::Error> {
         journal_days: policy.journal_days,
         capabilities: policy.capabilities.clone(),
         pathways: policy.pathways.iter().map(pathway_rule_to_file).collect(),
+        disabled_pathways: policy.disabled_pathways.iter().copied().map(pathway_keyword).collect(),
         details_days: Some(policy.details_days).filter(|days| *days > 0),
         enforce_jobs: policy.enforce_jobs,
         ended_consent_days: Some(policy.ended_consent_days).filter(|days| *days > 0),
@@ -366,9 +390,18 @@ pub fn to_toml(policy: &v1::Policy) -> Result<String, toml::ser::Error> {
     })
 }
 
+/// Formats rules as the `[[pathways]]` tables of a policy file.
+pub(super) fn pathways_to_toml(rules: &[v1::PathwayRule]) -> Result<String, toml::ser::Error> {
+    toml::to_string(&PathwayTables { pathways: rules.iter().map(pathway_rule_to_file).collect() })
+}
+
+fn pathway_keyword(pathway: i32) -> String {
+    pathways::pathway(pathway).to_csv_field()
+}
+
 fn pathway_rule_to_file(rule: &v1::PathwayRule) -> PathwayRule {
     PathwayRule {
-        pathway: pathways::pathway(rule.pathway).to_csv_field(),
+        pathway: pathway_keyword(rule.pathway),
         capabilities: rule.capabilities.clone(),
         within: format_duration(rule.within.as_ref()),
         within_onset: rule.within_onset.map(|limit| format_duration(Some(&limit))),
@@ -395,6 +428,8 @@ fn routing_to_file(routing: &v1::Routing) -> Routing {
         newcomer_seconds: routing.newcomer_seconds,
         queues: routing.queues.map(|rule| QueueRule {
             default_emergencies_per_hour: rule.default_emergencies_per_hour,
+            approved: rule.approved,
+            disabled: rule.disabled,
         }),
         detours: detours.map(|d| Detour { state: d.state, permille: d.permille }).collect(),
     }

@@ -137,11 +137,13 @@ pub use referrals::coordination::{
     TextKind, TextStatus, TextTopic, TransferText,
 };
 pub use referrals::decision::{Decision, Excluded, ExcludedWard, ExcludedWards, RankedCandidate};
-pub use referrals::emergency_queue::{EmergencyQueue, QueueRule};
+pub use referrals::emergency_queue::{EmergencyQueue, QueueClass, QueueRule};
 pub use referrals::incident::{Incident, IncidentMember, IncidentProfile};
 pub use referrals::note::{NoteKind, ReferralNote, ReferralNotes};
 pub use referrals::offer::{DeclineReason, Offer, OfferAnswer, OfferKind};
-pub use referrals::pathway::{Pathway, PathwayRule, PathwayTable, Treatment, TreatmentTier};
+pub use referrals::pathway::{
+    DisabledPathways, Pathway, PathwayRule, PathwayTable, Treatment, TreatmentTier,
+};
 pub use referrals::queue_priority::QueuePriority;
 pub(crate) use referrals::referral::StageTimeouts;
 pub use referrals::referral::{Referral, Suggestion};

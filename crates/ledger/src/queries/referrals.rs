@@ -231,6 +231,11 @@ impl Ledger {
         self.state().pathway_rule(need)
     }
 
+    /// Returns the rule of each pathway that staff can choose.
+    pub fn pathway_rules(&self) -> impl Iterator<Item = PathwayRule> {
+        self.state().pathway_rules()
+    }
+
     /// Returns the facility that `id` was merged into, or `id` itself.
     #[must_use]
     pub fn surviving_facility(&self, id: FacilityId) -> FacilityId {

@@ -4,8 +4,9 @@ use super::message::{choice_messages, choices, messages};
 use super::value::enum_values;
 use ledger::model::{
     AddedCapabilities, AgeClass, CapabilityHours, CapabilitySet, DeclaredCapability,
-    FacilityCapabilities, Pathway, PathwayRule, PathwayTable, PatientTraits, Suspension,
-    SuspensionReason, SuspensionTarget, Suspensions, Treatment, TreatmentTier, ZoneOffset,
+    DisabledPathways, FacilityCapabilities, Pathway, PathwayRule, PathwayTable, PatientTraits,
+    Suspension, SuspensionReason, SuspensionTarget, Suspensions, Treatment, TreatmentTier,
+    ZoneOffset,
 };
 use ledger::operations::{Resume, Suspend};
 
@@ -15,7 +16,8 @@ messages! {
     FacilityCapabilities { 1 many declared, 2 many offsets }
     DeclaredCapability { 1 one capability, 2 one is_absent, 3 many hours }
     CapabilityHours { 1 one weekday, 2 one start_minute, 3 one end_minute }
-    PathwayTable { 1 many rules }
+    PathwayTable { 1 many rules, 10 added disabled }
+    DisabledPathways { 1 many pathways }
     PathwayRule {
         1 one pathway, 2 one primary, 3 one limit_seconds, 4 one fallback, 5 one is_approved,
         6 added onset_limit_seconds, 7 added door_seconds

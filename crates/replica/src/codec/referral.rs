@@ -22,7 +22,7 @@ use prost::encoding::WireType;
 messages! {
     SetIntake { 1 one service, 2 one intake, 10 added expected }
     SetEmergencyRate { 1 one facility, 2 one rate }
-    QueueRule { 1 one default_rate }
+    QueueRule { 1 one default_rate, 10 added approved, 11 added disabled }
     RequestReferral {
         1 maybe origin, 2 maybe person, 3 one need, 4 maybe triage, 5 maybe suggested,
         6 added known_at, 7 one initial_offering, 20 added summary, 21 added allow_conflict

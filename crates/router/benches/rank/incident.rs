@@ -63,7 +63,7 @@ fn apply(ledger: &mut Ledger, operation: Operation) {
 }
 
 fn policy() -> Policy {
-    let queues = AddedField(Some(QueueRule { default_rate: 4 }));
+    let queues = AddedField(Some(QueueRule::new(4)));
     Policy {
         source: Text::new("a benchmark").expect("short"),
         rules: vec![Rule {

@@ -10,6 +10,8 @@ pub struct CostInputs {
     pub metres: u32,
     /// Travel time, in seconds.
     pub travel_seconds: u32,
+    /// Whether the place is a bed.
+    pub is_bed: bool,
     /// How long until a slot begins, or an emergency waits on arrival, in seconds.
     pub wait_seconds: u32,
     /// The ward's occupancy in thousandths; 0 for a slot. An isolation ward counts as full if the
@@ -57,14 +59,15 @@ pub struct Cost {
 
 impl Cost {
     /// Computes the cost. An emergency has no penalty for institution or load (LGS art. 55): its
-    /// cost is the travel time, the penalty for being offline and, if the policy ranks by queues,
-    /// the wait.
+    /// cost is the travel time, the penalty for being offline and the wait in the hospital's queue.
+    /// The wait for a slot counts only if the policy states a rule for queues.
     #[must_use]
     pub fn compute(inputs: &CostInputs, routing: &Routing, emergency: bool) -> Self {
         let travel = inputs.travel_seconds;
         let offline = inputs.offline_seconds;
         if emergency {
-            let wait = if routing.queues.0.is_some() { inputs.wait_seconds } else { 0 };
+            let waits = inputs.is_bed || routing.queues.0.is_some();
+            let wait = if waits { inputs.wait_seconds } else { 0 };
             return Self { travel, wait, offline, ..Self::default() };
         }
         let permille = |number: u32, permille: u16| {
@@ -125,6 +128,7 @@ mod tests {
     const SAMPLE_COST_INPUTS: CostInputs = CostInputs {
         metres: 10_000,
         travel_seconds: 1_410,
+        is_bed: false,
         wait_seconds: 86_400,
         load_permille: 500,
         report_age_seconds: 1_200,

@@ -150,11 +150,12 @@ impl<'a> Evaluator<'a> {
         }
         if self.emergency && start.is_none() {
             let travel = cost_inputs.travel_seconds;
-            cost_inputs.wait_seconds = if self.query.yields_to_emergencies {
-                self.view.yielding_wait_seconds(indexed.service, travel, self.now)
-            } else {
-                self.view.emergency_wait_seconds(indexed.service, travel, self.now)
-            };
+            cost_inputs.wait_seconds = self.view.emergency_wait_seconds(
+                indexed.service,
+                travel,
+                self.now,
+                self.query.queue_class,
+            );
         }
         let assessment = match (&self.judge, &service.ward) {
             (Some(judge), Some(ward)) => {
@@ -351,6 +352,7 @@ impl<'a> Evaluator<'a> {
         let known_at = self.query.known_at_facility;
         let is_offline = ward.is_some() && self.view.offline_since(indexed.facility).is_some();
         CostInputs {
+            is_bed: ward.is_some(),
             metres: metres.unwrap_or_default(),
             travel_seconds,
             wait_seconds: start.map_or(0, |start| saturating_u32(start.seconds_since(self.now))),

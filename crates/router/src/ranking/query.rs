@@ -2,7 +2,7 @@
 
 use ledger::model::{
     Booker, FacilityId, InstitutionCode, Level, Moment, Need, NeedKind, Overcapacity, Patient,
-    Place, QueuePriority, Service, ServiceId, ServiceKind, TreatmentTier, Triage,
+    Place, QueueClass, QueuePriority, Service, ServiceId, ServiceKind, TreatmentTier, Triage,
 };
 use ledger::{Requester, View};
 use std::fmt::Debug;
@@ -81,8 +81,8 @@ pub struct Query {
     pub denied_institutions: Vec<InstitutionCode>,
     /// Whether to include full wards even without an emergency and a rule for overcapacity.
     pub include_full: bool,
-    /// Whether the patient counts as an emergency only because of an incident.
-    pub yields_to_emergencies: bool,
+    /// How an emergency's wait at a hospital is estimated.
+    pub queue_class: QueueClass,
     /// The free beds that each ward keeps for emergencies. A ward with no more counts as full.
     pub spared_beds: u32,
     /// The triage level of a casualty whose hospital is chosen by what it can do for the injured.
@@ -121,7 +121,7 @@ impl Query {
             skipped_services: Vec::new(),
             denied_institutions: Vec::new(),
             include_full: false,
-            yields_to_emergencies: false,
+            queue_class: QueueClass::Emergency,
             spared_beds: 0,
             casualty: None,
             count_exclusions: true,
@@ -140,7 +140,12 @@ impl Query {
     /// Whether the patient's own triage level is an emergency.
     fn is_emergency(&self, view: &View) -> bool {
         self.requester.triage.is_some_and(|triage| view.is_emergency(triage))
-            && !self.yields_to_emergencies
+            && !self.yields_to_emergencies()
+    }
+
+    /// Whether the patient counts as an emergency only because of an incident.
+    pub(crate) fn yields_to_emergencies(&self) -> bool {
+        self.queue_class == QueueClass::Yielding
     }
 
     /// Returns the policy's rule for full wards, if it applies to the patient.

@@ -9,7 +9,7 @@ use crate::ranking::cost::CostInputs;
 use crate::ranking::exclusion::Exclusion;
 use crate::ranking::query::Query;
 use crate::ranking::{Ranking, rank};
-use crate::referrals::queues::is_ranked_by_queues;
+use crate::referrals::queues::{is_ranked_by_queues, retain_in_rerank_order};
 use crate::referrals::search_radius::SearchBoundary;
 use crate::referrals::yielding::limit_query;
 use ledger::limits::{ARRIVAL_SECONDS_DEFAULT, DECISION_CANDIDATES_MAX};
@@ -108,6 +108,9 @@ pub(super) fn search_with(
     let overcapacity = query.overcapacity(view).filter(|_| is_full).map(|it| it.reason.clone());
 
     let has_queues = is_ranked_by_queues(view, referral);
+    if has_queues {
+        retain_in_rerank_order(&mut ranking.candidates);
+    }
     let max_candidates = match offer_mode {
         OfferMode::Invited => usize::from(referral_times.invitations),
         OfferMode::Notified if has_queues => DECISION_CANDIDATES_MAX,
@@ -237,7 +240,7 @@ fn build_query(
         known_at_facility: referral.known_at_facility(),
         elapsed_seconds: u32::try_from(now.seconds_since(referral.requested)).unwrap_or(u32::MAX),
         origin: sending_facility(view, referral),
-        yields_to_emergencies: view.yields_to_emergencies(referral),
+        queue_class: view.queue_class(referral),
         ..Query::new(referral.need, considered)
     }
 }
@@ -342,6 +345,7 @@ pub(crate) fn build_decision(
 pub(crate) fn to_ranked_candidate(view: &View, candidate: &Candidate) -> RankedCandidate {
     let is_measured = candidate.is_travel_measured && view.level().supports(Feature::RoadTimes);
     let CostInputs {
+        is_bed: _,
         metres,
         travel_seconds,
         wait_seconds,

@@ -23,6 +23,8 @@ pub struct CaseWithNeed {
     pub contradicted: Option<v1::CaseSummary>,
     /// The rule of the need's pathway.
     pub rule: Option<v1::PathwayRule>,
+    /// Whether hospitals' waits count by a rule that no physician has approved.
+    pub has_unapproved_queues: bool,
     /// The case's referral for the same pathway, until the patient arrives.
     pub referral: Option<Box<v1::Referral>>,
     /// The ID of the case's referral, if it has a bed that a request for this need would not free.
@@ -59,6 +61,7 @@ impl CaseWithNeed {
         Ok(Self {
             case: case.clone(),
             rule: api::convert::pathway::adapted_rule(known.rules(), &need),
+            has_unapproved_queues: known.has_unapproved_queues(),
             referral: known.referral.clone().filter(|_| known.pathway() == Some(need.pathway)),
             kept_referral: known.referral_for_other_area(typed.bed.area),
             need,
@@ -124,6 +127,11 @@ impl PatientFacts {
     /// Returns the policy's pathways.
     pub fn rules(&self) -> &[v1::PathwayRule] {
         self.policy.as_ref().map_or(&[], |policy| &policy.pathways)
+    }
+
+    fn has_unapproved_queues(&self) -> bool {
+        let rule = self.policy.as_ref().and_then(|policy| policy.routing.as_ref()?.queues);
+        rule.is_some_and(|rule| !rule.approved && !rule.disabled)
     }
 
     pub fn rule(&self, pathway: i32) -> Option<&v1::PathwayRule> {

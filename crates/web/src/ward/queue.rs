@@ -81,5 +81,6 @@ fn summary(context: &RequestContext<'_>, queue: &v1::GetEmergencyQueueResponse) 
         }
         @if queue.affects_ranking { small { (t!(context, "web-ward-queue-used")) } }
         @else { small { (t!(context, "web-ward-queue-unused")) } }
+        @if queue.rule_unapproved { small { (t!(context, "pathway-queues-unapproved")) } }
     })
 }

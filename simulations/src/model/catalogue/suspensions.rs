@@ -189,8 +189,13 @@ impl Model {
     }
 
     pub(crate) fn primary_treatment(&self, need: &Need) -> Option<Treatment> {
-        let table = self.policy()?.1.pathways.0.as_ref()?;
-        let rule = table.rules.iter().find(|rule| Some(rule.pathway) == need.pathway.0)?;
+        let pathway = need.pathway.0?;
+        let table = self.policy()?.1.pathways.0.as_deref().cloned().unwrap_or_default();
+        let rule = match table.rules.iter().find(|rule| rule.pathway == pathway) {
+            Some(rule) => *rule,
+            None if self.level.0 < 13 || table.disabled().contains(&pathway) => return None,
+            None => pathway.default_rule(),
+        };
         let mut treatment = rule.treatment(TreatmentTier::Primary);
         treatment.capabilities = rule.pathway.adapt_primary(rule.primary, need.traits().preferred);
         if let (Some(_), Some(seconds)) = (need.onset.0, rule.onset_limit_seconds.0) {

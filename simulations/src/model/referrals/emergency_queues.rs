@@ -3,8 +3,8 @@
 use crate::model::Model;
 use crate::model::records::Commitment;
 use ledger::limits::{QUEUE_HISTORY_SECONDS, QUEUE_LATE_SECONDS_MAX, QUEUE_TIE_SECONDS};
-use ledger::model::{BasisKind, Moment, Place, RankedCandidate, Referral, Role, Status};
-use ledger::operations::{Offering, SetEmergencyRate};
+use ledger::model::{BasisKind, Moment, Place, QueueRule, RankedCandidate, Referral, Role, Status};
+use ledger::operations::{Offering, PutPolicy, SetEmergencyRate};
 use ledger::{Done, Operation, Rejection};
 use std::sync::Arc;
 
@@ -15,6 +15,14 @@ pub(crate) fn uses_queues(operation: &Operation) -> bool {
         Operation::PutPolicy(it) => it.policy.routing.queues.0.is_some(),
         _ => super::offering_of(operation).is_some_and(|it| it.rerank_within.0.is_some()),
     }
+}
+
+/// Returns whether an operation approves the queues, or turns them or a pathway off.
+pub(crate) fn overrides_defaults(operation: &Operation) -> bool {
+    let Operation::PutPolicy(PutPolicy { policy, .. }) = operation else { return false };
+    let is_flagged = |rule: QueueRule| rule != QueueRule::new(rule.default_rate);
+    policy.routing.queues.0.is_some_and(is_flagged)
+        || policy.pathways.0.as_ref().is_some_and(|table| table.disabled.0.is_some())
 }
 
 impl Model {
@@ -43,10 +51,9 @@ impl Model {
     ) -> Result<Offering, Rejection> {
         let Some(max_cost) = offering.rerank_within.0 else { return Ok(offering.clone()) };
         let mut decision = (*offering.decision).clone();
-        let yields = self.yields_to_emergencies(referral);
         for row in &mut decision.rows {
             let other_costs = row.cost.saturating_sub(row.wait_seconds);
-            row.wait_seconds = self.wait_on_arrival(row, yields).unwrap_or(0);
+            row.wait_seconds = self.wait_on_arrival(row, referral).unwrap_or(0);
             row.cost = other_costs.saturating_add(row.wait_seconds);
         }
         decision.rows.sort_by_key(|row| (row.cost, row.service));
@@ -62,12 +69,30 @@ impl Model {
         Ok(Offering { candidates, decision: Arc::new(decision), ..offering.clone() })
     }
 
+    /// Returns the rate of a hospital that states none, or `None` if the patient never waits.
+    fn default_rate(&self, referral: &Referral) -> Option<u8> {
+        let stated = self.policies.last().map(|policy| policy.routing.queues.0);
+        let has_defaults = self.level.0 >= 13;
+        let rate = match stated {
+            Some(Some(rule)) if !rule.is_disabled() => Some(rule.default_rate),
+            Some(None) if has_defaults => Some(QueueRule::DEFAULT.default_rate),
+            _ => None,
+        };
+        match rate {
+            None | Some(0) if has_defaults && referral.incident().is_some() => {
+                Some(QueueRule::DEFAULT.default_rate)
+            }
+            rate => rate,
+        }
+    }
+
     /// From any patient's arrival, the hospital needs one interval for that patient and one for
     /// each later one. The new patient waits for the latest of those ends.
-    fn wait_on_arrival(&self, row: &RankedCandidate, yields: bool) -> Option<u32> {
-        let rule = self.policies.last()?.routing.queues.0?;
+    fn wait_on_arrival(&self, row: &RankedCandidate, referral: &Referral) -> Option<u32> {
+        let default_rate = self.default_rate(referral)?;
+        let yields = self.yields_to_emergencies(referral);
         let hospital = self.services.get(&row.service)?.facility;
-        let rate = self.facilities[&hospital].emergency_rate.unwrap_or(rule.default_rate);
+        let rate = self.facilities[&hospital].emergency_rate.unwrap_or(default_rate);
         let interval = 3_600_u64.checked_div(rate.into())?;
         let arrival = self.moment.plus_seconds(row.travel_seconds.into());
         let is_here = |place: Place| match place {

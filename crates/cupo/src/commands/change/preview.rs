@@ -13,6 +13,8 @@ use v1::preview_change_request::Change;
 
 /// The effects of a command, summed over its requests.
 pub struct Preview {
+    /// The policy that would be in force, if the last request replaces it.
+    pub policy: Option<v1::Policy>,
     dry_run: bool,
     effects: BTreeMap<Kind, v1::ChangeEffect>,
     /// Whether the cluster rejected a preview.
@@ -21,7 +23,7 @@ pub struct Preview {
 
 impl Preview {
     pub const fn new(dry_run: bool) -> Self {
-        Self { dry_run, effects: BTreeMap::new(), is_unavailable: false }
+        Self { dry_run, effects: BTreeMap::new(), policy: None, is_unavailable: false }
     }
 
     /// Prints the effects of a single request.
@@ -48,6 +50,7 @@ impl Preview {
             response => response?,
         };
 
+        self.policy = response.policy;
         for effect in response.effects {
             let empty = v1::ChangeEffect { count: 0, ..effect.clone() };
             self.effects.entry(effect.kind()).or_insert(empty).count += effect.count;

@@ -1,5 +1,5 @@
 //! `cupo cluster init`: bootstraps the cluster and installs the default policy. Without a policy,
-//! access to patient data is not checked, so the command always does both. If the command is
+//! the cluster books nobody, so the command always does both. If the command is
 //! interrupted between the two steps, run it again to finish.
 
 use super::upgrade;
@@ -52,8 +52,8 @@ pub async fn run(context: &Context, requested: Vec<(u64, Address)>) -> Result<Ex
         None if requested.is_empty() => bootstrap(context, members_from_statuses(servers)?).await?,
         None => bootstrap(context, requested).await?,
     };
-    // Install the policy even if raising the feature level fails, because without a policy, access
-    // to patient data is not checked.
+    // Install the policy even if raising the feature level fails, because the cluster books nobody
+    // without one.
     let raised = upgrade::request_upgrade(context, false).await;
     let version = policy::install_default(context).await?;
     context.print_all(&tables::MEMBERSHIP, &members, tables::membership)?;

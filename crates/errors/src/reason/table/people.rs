@@ -105,6 +105,9 @@ rows! {
     143 POLICY_MOVED: Aborted, Conflict,
         t!("reason-policy-moved"),
         t!("reason-policy-moved-hint"), "cupo policy show";
+    930 POLICY_MISSING: FailedPrecondition, Conflict,
+        t!("reason-policy-missing"),
+        t!("reason-policy-missing-hint"), "cupo cluster init";
     144 ROLE_MISSING: PermissionDenied, Denied,
         t!("reason-role-missing"),
         t!("reason-role-missing-hint"),

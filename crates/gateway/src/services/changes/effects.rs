@@ -178,10 +178,8 @@ impl<'a> Comparison<'a> {
     }
 
     fn compare_pathways(&mut self) {
-        let [old, new] = [self.before, self.after].map(|view| {
-            let table = view.policy().and_then(|(_, policy)| policy.pathways.0.as_ref());
-            table.iter().flat_map(|it| &it.rules).map(|rule| rule.pathway).collect::<Vec<_>>()
-        });
+        let [old, new] = [self.before, self.after]
+            .map(|view| view.pathway_rules().map(|rule| rule.pathway).collect::<Vec<_>>());
         self.add(Kind::PathwaysRemoved, old.iter().filter(|it| !new.contains(it)).count() as u64);
     }
 

@@ -88,15 +88,17 @@ fn preview(
         undo_on_copy(&mut after, command, id, strand, &mut events)?;
 
         let change = after.recent_change(id).ok_or(Rejection::UnknownChange)?;
-        let version = before.policy().map(|(version, _)| version);
-        let restored = after.policy().filter(|(new, _)| Some(*new) != version);
         response.undone = Some(messages::change(&after, id, change, command.author));
         response.kept = messages::kept(&after, id);
-        response.policy = restored.map(|(_, restored)| policy::message(restored));
         response.finished_undos = before.finished_undos(id).into_iter().map(|it| it.0).collect();
         response.schedules = restored_hours(&before, &after, id);
     } else {
         apply_to_copy(&mut after, command, now, &mut events)?;
+    }
+
+    let [old, new] = [&before, &after].map(|view| view.policy().map(|(version, _)| version));
+    if old != new {
+        response.policy = policy::active_message(&after);
     }
 
     let sees_all_bookings = command.author.is_some_and(|author| author.role == Role::Operator);

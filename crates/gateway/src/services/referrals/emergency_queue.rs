@@ -23,6 +23,7 @@ pub(super) async fn get(
         emergencies_per_hour: queue.rate.into(),
         stated: facility.emergency_rate.0.is_some(),
         affects_ranking: view.queue_rule().is_some(),
+        rule_unapproved: view.queue_rule().is_some_and(|rule| !rule.is_approved()),
         incoming: queue.expected.len() as u32,
         arrived_last_hour: last_hour.count() as u32,
         wait_seconds: (queue.rate > 0).then(|| queue.wait_seconds(now)),

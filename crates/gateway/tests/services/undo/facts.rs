@@ -88,9 +88,9 @@ impl Facts {
         let mut all = BTreeMap::new();
         let mut add = |kind, count: usize| *all.entry(kind).or_insert(0) += count as u64;
 
-        let [old_rules, new_rules] =
-            [self, new].map(|it| it.policy.pathways.0.as_ref().map_or(0, |it| it.rules.len()));
-        add(Kind::PathwaysRemoved, old_rules.saturating_sub(new_rules));
+        let [old_disabled, new_disabled] =
+            [self, new].map(|it| it.policy.pathways.0.as_ref().map_or(0, |it| it.disabled().len()));
+        add(Kind::PathwaysRemoved, new_disabled.saturating_sub(old_disabled));
         let [old_active, new_active] = [self, new]
             .map(|it| it.coverages.values().filter(|it| **it == Coverage::Active).count());
         add(Kind::CoveragesEnded, old_active.saturating_sub(new_active));

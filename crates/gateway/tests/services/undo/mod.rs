@@ -76,7 +76,9 @@ async fn partial_undo_of_a_policy_names_each_setting_with_its_holder() {
 #[tokio::test]
 async fn undo_of_a_policy_shows_the_pathways_that_it_removes() {
     let mut operator = Operator::start().await;
-    let id = operator.put_policy(example_pathways()).await;
+    let disabled_pathways = example_pathways().iter().map(|rule| rule.pathway).collect();
+    operator.replace_policy(v1::Policy { disabled_pathways, ..policy() }).await;
+    let id = operator.put_policy(Vec::new()).await;
 
     let preview = operator.preview(id, false).await;
     assert_eq!(effects(&preview), [(Kind::PathwaysRemoved, example_pathways().len() as u64)]);

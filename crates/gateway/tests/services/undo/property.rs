@@ -9,7 +9,6 @@ use super::operator::{Operator, room};
 use crate::people::consent::OPERATOR;
 use crate::world::{hospital, request_id, ward};
 use api::v1;
-use input::policy::example_pathways;
 use rand::rngs::StdRng;
 use rand::seq::{IndexedRandom, SliceRandom};
 use rand::{RngExt, SeedableRng};
@@ -46,7 +45,9 @@ fn random_row(rng: &mut StdRng) -> v1::FacilityRecord {
 async fn change_policy(operator: &Operator, rng: &mut StdRng, share: f64) -> u64 {
     let mut policy = active_policy(operator);
     if rng.random_bool(share) {
-        policy.pathways = if policy.pathways.is_empty() { example_pathways() } else { Vec::new() };
+        let trauma = v1::Pathway::Trauma.into();
+        policy.disabled_pathways =
+            Vec::from_iter(policy.disabled_pathways.is_empty().then_some(trauma));
     }
     if rng.random_bool(share) {
         policy.credential_days = pick(rng, &[100, 200, 300]);
@@ -65,7 +66,7 @@ fn active_policy(operator: &Operator) -> v1::Policy {
 fn settings(operator: &Operator) -> BTreeMap<&'static str, String> {
     let policy = active_policy(operator);
     BTreeMap::from([
-        ("pathways, capabilities", policy.pathways.len().to_string()),
+        ("pathways, capabilities", policy.disabled_pathways.len().to_string()),
         ("credential_days", policy.credential_days.to_string()),
         ("source", policy.source),
     ])
@@ -144,7 +145,7 @@ async fn undo_as_previewed(operator: &mut Operator, id: u64, strand: bool) -> Op
     assert_eq!(effects(&preview), before.effects(&after), "{:?}", result.change);
     assert_eq!((&preview.undone, &preview.kept), (&result.change, &result.kept));
     if preview.policy.is_some() || !after.has_policy_of(&before) {
-        assert_eq!(preview.policy, view.policy().map(|it| api::convert::policy::message(it.1)));
+        assert_eq!(preview.policy, api::convert::policy::active_message(&view));
     }
     assert_eq!(result.kept.is_empty(), result.change.is_some_and(|it| it.remaining == 0));
     assert_eq!(view.find_violation(), None);

@@ -256,7 +256,9 @@ async fn start(id: u64, mesh: &MemoryNetwork) -> Replica {
     replica
 }
 
+/// Serves a node that books even without a policy, so that a test need not register its people.
 pub async fn serve(replica: Replica, settings: Settings) -> Node {
+    let settings = Settings { requires_policy: false, ..settings };
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
     let address = listener.local_addr().expect("the listener is bound");
     let (stop, stopped) = oneshot::channel::<()>();

@@ -359,6 +359,9 @@ features! {
     DetailsOnDisk = 12,
     /// The event of an extension says whether it extended a booking or a hold.
     BookingExtensions = 12,
+    /// A policy has the default pathways and emergency queues, unless it disables or replaces them.
+    /// An incident's patients are always ranked by the queues.
+    EmergencyDefaults = 13,
 }
 
 impl Default for FeatureLevel {

@@ -74,7 +74,7 @@ pub struct Policy {
     /// The capabilities that the cluster knows besides the standard ones.
     #[level(Diversion)]
     pub capabilities: AddedField<Arc<AddedCapabilities>>,
-    /// The emergency pathways that staff can choose.
+    /// The policy's own rules for emergency pathways, and those that it turns off.
     #[level(Pathways)]
     pub pathways: AddedField<Arc<PathwayTable>>,
     /// Days for which a consent is retained after it expired or was revoked. If unset, an ended

@@ -1,14 +1,53 @@
 //! The emergencies that a hospital has yet to start treating, and the wait that they cause.
 
 use crate::limits::QUEUE_TIE_SECONDS;
+use crate::model::added_field::AddedField;
 use crate::model::moment::Moment;
 use alloc::vec::Vec;
 
 /// The policy's rule that emergencies are ranked by travel time plus the wait on arrival.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible, RequiredLevel)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
 pub struct QueueRule {
     /// Emergencies per hour for a hospital that states no rate; 0 to assume no wait there.
     pub default_rate: u8,
+    /// Set if a physician has approved the rule.
+    #[level(EmergencyDefaults)]
+    pub approved: AddedField<bool>,
+    /// Set if the policy turns the rule off.
+    #[level(EmergencyDefaults)]
+    pub disabled: AddedField<bool>,
+}
+
+impl QueueRule {
+    /// Returns a rule that is on, and that no physician has approved.
+    #[must_use]
+    pub const fn new(default_rate: u8) -> Self {
+        Self { default_rate, approved: AddedField(None), disabled: AddedField(None) }
+    }
+
+    /// Whether a physician has approved the rule.
+    #[must_use]
+    pub const fn is_approved(self) -> bool {
+        matches!(self.approved.0, Some(true))
+    }
+
+    /// Whether the policy turns the rule off.
+    #[must_use]
+    pub const fn is_disabled(self) -> bool {
+        matches!(self.disabled.0, Some(true))
+    }
+}
+
+/// The kinds of patient whose waits are estimated differently.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum QueueClass {
+    /// An emergency that belongs to no incident.
+    #[default]
+    Emergency,
+    /// An emergency of an incident.
+    Incident,
+    /// A less urgent patient of an incident, who also waits for the others of this class.
+    Yielding,
 }
 
 /// A hospital's emergencies at one time. It is derived from the bookings, and never stored.

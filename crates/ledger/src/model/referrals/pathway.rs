@@ -51,11 +51,29 @@ impl Pathway {
     }
 }
 
-/// The pathways that a policy defines.
-#[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
+/// What a policy states about the pathways. Those that it does not name have their default rules.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Digestible, RequiredLevel)]
 pub struct PathwayTable {
-    /// One rule for each of them.
+    /// The policy's own rules, at most one for each pathway.
     pub rules: Vec<PathwayRule>,
+    /// The pathways that it turns off.
+    #[level(EmergencyDefaults)]
+    pub disabled: AddedField<DisabledPathways>,
+}
+
+impl PathwayTable {
+    /// Returns the pathways that are turned off.
+    #[must_use]
+    pub fn disabled(&self) -> &[Pathway] {
+        self.disabled.0.as_ref().map_or(&[], |it| &it.pathways)
+    }
+}
+
+/// The pathways that a policy turns off.
+#[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
+pub struct DisabledPathways {
+    /// The pathways, none of which has a rule in the policy.
+    pub pathways: Vec<Pathway>,
 }
 
 /// What a pathway requires of a hospital.

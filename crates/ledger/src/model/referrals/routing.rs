@@ -43,7 +43,7 @@ pub struct Routing {
     /// The penalty, in seconds of travel, for any facility other than the one where the patient is
     /// already known.
     pub newcomer_seconds: u32,
-    /// If set, an emergency's cost includes its wait.
+    /// The policy's own rule for emergency queues. If unset, the default one applies.
     #[level(EmergencyQueues)]
     pub queues: AddedField<QueueRule>,
 }

@@ -19,10 +19,10 @@ impl Offering {
         let mut reranked = Self { rerank_within: AddedField(None), ..self.clone() };
         let rows = &mut Arc::make_mut(&mut reranked.decision).rows;
         let now = context.moment;
-        let yields = context.state.yields_to_emergencies(referral);
+        let class = context.state.queue_class(referral);
         for row in rows.iter_mut() {
             let wait =
-                context.state.arrival_wait_seconds(row.service, row.travel_seconds, now, yields);
+                context.state.arrival_wait_seconds(row.service, row.travel_seconds, now, class);
             row.cost = row.cost.saturating_sub(row.wait_seconds).saturating_add(wait);
             row.wait_seconds = wait;
         }

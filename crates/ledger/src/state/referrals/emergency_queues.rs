@@ -3,14 +3,34 @@
 
 use crate::limits::{QUEUE_HISTORY_SECONDS, QUEUE_LATE_SECONDS_MAX};
 use crate::model::{
-    BasisKind, Commitment, EmergencyQueue, Facility, Moment, QueueRule, Referral, ServiceId, Status,
+    BasisKind, Commitment, EmergencyQueue, Facility, Feature, Moment, QueueClass, QueueRule,
+    Referral, ServiceId, Status,
 };
 use crate::state::State;
 
 impl State {
     /// Returns the policy's rule for emergency queues, if ranking uses them.
     pub fn queue_rule(&self) -> Option<QueueRule> {
-        self.legal_bases.policy().and_then(|(_, policy)| policy.routing.queues.0)
+        self.legal_bases.policy().and_then(|(_, policy)| policy.queue_rule(self.level))
+    }
+
+    /// Returns the rule by which a class of patients is ranked. An incident must spread its
+    /// patients, so it has a rate for every hospital, whatever the policy says.
+    pub fn queue_rule_for(&self, class: QueueClass) -> Option<QueueRule> {
+        let rule = self.queue_rule();
+        if class == QueueClass::Emergency || !self.level.supports(Feature::EmergencyDefaults) {
+            return rule;
+        }
+        rule.filter(|it| it.default_rate > 0).or(Some(QueueRule::DEFAULT))
+    }
+
+    /// Returns how the wait of a referral's patient is estimated.
+    pub fn queue_class(&self, referral: &Referral) -> QueueClass {
+        match referral.incident() {
+            None => QueueClass::Emergency,
+            Some(_) if self.yields_to_emergencies(referral) => QueueClass::Yielding,
+            Some(_) => QueueClass::Incident,
+        }
     }
 
     /// Whether a patient is placed as an emergency only because of an incident.
@@ -19,37 +39,38 @@ impl State {
             && referral.urgency().is_some_and(|triage| !self.is_emergency(triage))
     }
 
-    /// Returns the wait on arrival for a patient who leaves for a ward at `now`, and who `yields`
-    /// to emergencies or is one. It is 0 unless the policy ranks by queues.
+    /// Returns the wait on arrival for a patient who leaves for a ward at `now`. It is 0 unless
+    /// their class is ranked by queues.
     pub fn arrival_wait_seconds(
         &self,
         ward: ServiceId,
         travel_seconds: u32,
         now: Moment,
-        yields: bool,
+        class: QueueClass,
     ) -> u32 {
-        if self.queue_rule().is_none() {
+        if self.queue_rule_for(class).is_none() {
             return 0;
         }
         let service = self.services.get(u64::from(ward.0));
         match service.and_then(|service| self.facilities.get(u64::from(service.facility.0))) {
-            Some(facility) if self.emergency_rate(facility) > 0 => {
+            Some(facility) if self.emergency_rate(facility, class) > 0 => {
                 let arrival = now.plus_seconds(travel_seconds.into());
-                self.emergency_queue(facility, now, yields).wait_seconds(arrival)
+                self.emergency_queue(facility, now, class).wait_seconds(arrival)
             }
             _ => 0,
         }
     }
 
-    /// Returns the emergencies of all a facility's wards and, if `with_yielding`, the patients who
-    /// yield to them.
+    /// Returns the emergencies of all a facility's wards, and the other patients for whom
+    /// a patient of this class waits.
     pub fn emergency_queue(
         &self,
         facility: &Facility,
         now: Moment,
-        with_yielding: bool,
+        class: QueueClass,
     ) -> EmergencyQueue {
-        let rate = self.emergency_rate(facility);
+        let with_yielding = class == QueueClass::Yielding;
+        let rate = self.emergency_rate(facility, class);
         let mut queue = EmergencyQueue { rate, ..EmergencyQueue::default() };
         let bookings = facility
             .services
@@ -78,8 +99,8 @@ impl State {
         queue
     }
 
-    fn emergency_rate(&self, facility: &Facility) -> u8 {
-        let default_rate = self.queue_rule().unwrap_or_default().default_rate;
+    fn emergency_rate(&self, facility: &Facility, class: QueueClass) -> u8 {
+        let default_rate = self.queue_rule_for(class).map_or(0, |rule| rule.default_rate);
         facility.emergency_rate.0.unwrap_or(default_rate)
     }
 

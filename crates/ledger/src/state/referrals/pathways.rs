@@ -4,15 +4,20 @@ use crate::model::{Need, PathwayRule, Treatment, TreatmentTier};
 use crate::state::State;
 
 impl State {
+    /// Returns the rule of each pathway that staff can choose.
+    pub fn pathway_rules(&self) -> impl Iterator<Item = PathwayRule> {
+        let policy = self.legal_bases.policy().into_iter();
+        policy.flat_map(|(_, policy)| policy.pathway_rules(self.level))
+    }
+
     #[inline]
     pub fn pathway_rule(&self, need: &Need) -> Option<PathwayRule> {
         let pathway = need.pathway.0?;
-        let (_, policy) = self.legal_bases.policy()?;
-        let rule = policy.pathways.0.as_ref()?.rules.iter().find(|rule| rule.pathway == pathway)?;
+        let rule = self.pathway_rules().find(|rule| rule.pathway == pathway)?;
         let limit_seconds =
             need.onset.0.and(rule.onset_limit_seconds.0).unwrap_or(rule.limit_seconds);
         let primary = pathway.adapt_primary(rule.primary, need.traits().preferred);
-        Some(PathwayRule { primary, limit_seconds, ..*rule })
+        Some(PathwayRule { primary, limit_seconds, ..rule })
     }
 
     pub fn primary_treatment(&self, need: &Need) -> Option<Treatment> {

@@ -1,5 +1,7 @@
 //! Policy versions and their effective dates.
 
+use crate::Ledger;
+use crate::model::{QueueClass, QueueRule};
 use crate::tests::check;
 
 #[test]
@@ -112,4 +114,19 @@ fn facility_books_its_own_slot_without_a_person() {
         1 f3 book 0-0 office=OCIMB000023 another=1 => granted 0 at 0
         ",
     );
+}
+
+#[test]
+fn default_pathways_and_queues_start_at_level_13() {
+    let mut script = check("0 o1 level 12 => ok\n0 o1 policy => policy 1");
+    let rules = |ledger: &Ledger| (ledger.pathway_rules().count(), ledger.queue_rule());
+    assert_eq!(rules(&script.ledger), (0, None));
+    assert!(!script.ledger.ranks_by_queues(QueueClass::Incident));
+
+    // A restore raises the level without a command.
+    script.ledger.adopt_newest_level();
+    assert_eq!(rules(&script.ledger), (4, Some(QueueRule::DEFAULT)));
+
+    let script = check("0 o1 policy => policy 1\n0 o1 level 13 => ok");
+    assert_eq!(rules(&script.ledger), (4, Some(QueueRule::DEFAULT)));
 }

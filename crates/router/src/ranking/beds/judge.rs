@@ -266,8 +266,7 @@ impl<'a> Judge<'a> {
             return false;
         }
 
-        let pathways = self.view.policy().and_then(|(_, policy)| policy.pathways.0.as_ref());
-        pathways.is_some_and(|table| table.rules.iter().any(|it| arrival.provides(it.primary)))
+        self.view.pathway_rules().any(|it| arrival.provides(it.primary))
     }
 
     fn detour_seconds(&self, found: &Assessment, arrival: &Arrival<'_>, bed: BedType) -> u32 {

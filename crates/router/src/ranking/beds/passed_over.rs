@@ -169,7 +169,7 @@ fn outranked_because(found: &Candidate, best: &Candidate, query: &Query) -> Opti
         None if found.cost.offline > 0 => Some(Exclusion::Offline),
         None if found.cost.wait > best.cost.wait => Some(Exclusion::LongerWait),
         // Only an incident's rules are left: it matches casualties to hospitals by their surgery.
-        None if query.yields_to_emergencies => Some(Exclusion::Spared),
+        None if query.yields_to_emergencies() => Some(Exclusion::Spared),
         None if query.casualty.is_some() => Some(Exclusion::LacksCapability),
         None => None,
     }

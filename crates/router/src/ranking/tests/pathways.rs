@@ -35,7 +35,7 @@ const NEITHER: Declaration = [Some(false); 2];
 /// Returns hospitals at these distances in kilometres. Each starts one emergency per hour.
 fn world_with(hospitals: &[(i32, Declaration)]) -> World {
     let mut world = upgraded_world();
-    let queues = AddedField(Some(QueueRule { default_rate: 1 }));
+    let queues = AddedField(Some(QueueRule::new(1)));
     world.policy(Routing { queues, ..Routing::standard() });
     let (version, policy) = world.ledger.policy().unwrap();
     let mut policy = policy.clone();
@@ -49,7 +49,8 @@ fn world_with(hospitals: &[(i32, Declaration)]) -> World {
         onset_limit_seconds: AddedField(None),
         door_seconds: AddedField(None),
     };
-    policy.pathways.0 = Some(Arc::new(PathwayTable { rules: vec![rule] }));
+    policy.pathways.0 =
+        Some(Arc::new(PathwayTable { rules: vec![rule], ..PathwayTable::default() }));
     world.apply_ok(Operation::PutPolicy(PutPolicy { replaces: Some(version), policy }));
     for (kilometres, declaration) in hospitals {
         let ward = world.add_ward(*kilometres, 5);

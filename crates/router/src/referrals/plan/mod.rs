@@ -81,7 +81,8 @@ pub fn recompute_costs(view: &View, decision: &Decision) -> Option<Vec<Recompute
         .rows
         .iter()
         .map(|row| {
-            let cost = Cost::compute(&cost_inputs(row), &routing, decision.emergency);
+            let is_bed = view.service(row.service).is_some_and(|it| it.ward.is_some());
+            let cost = Cost::compute(&cost_inputs(row, is_bed), &routing, decision.emergency);
             RecomputedCandidate { row: *row, cost, matches: cost.total() == row.cost }
         })
         .collect();
@@ -99,8 +100,9 @@ fn routing_weights(view: &View, version: PolicyVersion) -> Option<&Routing> {
     entry.map(|(_, policy)| &policy.routing)
 }
 
-fn cost_inputs(row: &RankedCandidate) -> CostInputs {
+fn cost_inputs(row: &RankedCandidate, is_bed: bool) -> CostInputs {
     CostInputs {
+        is_bed,
         metres: row.metres,
         travel_seconds: row.travel_seconds,
         wait_seconds: row.wait_seconds,

@@ -2,6 +2,7 @@
 
 use crate::limits::RERANK_TOLERANCE_SECONDS;
 use crate::ranking::beds::caveats::Caveats;
+use crate::ranking::candidate::Candidate;
 use crate::referrals::search::Found;
 use ledger::View;
 use ledger::limits::DECISION_CANDIDATES_MAX;
@@ -11,9 +12,21 @@ use ledger::operations::Offering;
 
 /// Whether hospitals' emergency queues affect this referral's ranking.
 pub(crate) fn is_ranked_by_queues(view: &View, referral: &Referral) -> bool {
-    view.queue_rule().is_some()
+    view.ranks_by_queues(view.queue_class(referral))
         && matches!(referral.need.kind, NeedKind::Bed { .. })
         && view.placement_urgency(referral).is_some_and(|triage| view.is_emergency(triage))
+}
+
+/// Drops each candidate that the ledger would move ahead of a better one. It ranks only by cost and
+/// service ID, and so cannot tell which of one hospital's wards suits the patient best.
+pub(crate) fn retain_in_rerank_order(candidates: &mut Vec<Candidate>) {
+    let mut last = None;
+    candidates.retain(|candidate| {
+        let key = Some((candidate.cost.total(), candidate.service));
+        let is_in_order = last < key;
+        last = last.max(key);
+        is_in_order
+    });
 }
 
 /// Makes the ledger leave a new referral to the dispatcher if concurrent referrals have filled the

@@ -9,8 +9,8 @@ use crate::{
 use ledger::model::TreatmentTier::Stabilisation;
 use ledger::model::{
     AddedField, Author, CallerContext, FacilityId, FeatureLevel, IncidentProfile,
-    JustificationReason, PersonId, QueueRule, ReferralId, Role, Routing, ServiceId, ServiceKind,
-    Stage, SuspensionReason, SuspensionTarget, Text, Triage,
+    JustificationReason, PersonId, QueueClass, QueueRule, ReferralId, Role, Routing, ServiceId,
+    ServiceKind, Stage, SuspensionReason, SuspensionTarget, Text, Triage,
 };
 use ledger::operations::{
     AddIncidentPatients, AdvanceReferral, Arrive, CloseReferral, ConfirmCapacity, EarlyCloseReason,
@@ -28,7 +28,7 @@ const DESK: Author = Author { principal: 1, role: Role::Desk };
 fn hospitals(count: i32, default_rate: u8) -> World {
     let mut world = World::new();
     world.apply_ok(Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }));
-    let queues = AddedField(Some(QueueRule { default_rate }));
+    let queues = AddedField(Some(QueueRule::new(default_rate)));
     world.policy(Routing { queues, ..Routing::standard() });
     for kilometres in 1..=count {
         world.add_ward(kilometres, 10);
@@ -141,11 +141,12 @@ fn green_evacuees_are_spread_by_queues() {
 }
 
 #[test]
-fn nearest_wins_without_the_policy_or_a_rate() {
-    let mut without_policy = hospitals(2, 2);
-    without_policy.apply_ok(set_rate(0, 1));
-    without_policy.replace_policy(Routing::standard());
-    for mut world in [without_policy, hospitals(2, 0)] {
+fn nearest_wins_if_queues_are_disabled_or_have_no_rate() {
+    let mut disabled = hospitals(2, 2);
+    disabled.apply_ok(set_rate(0, 1));
+    let rule = QueueRule { disabled: AddedField(Some(true)), ..QueueRule::new(2) };
+    disabled.replace_policy(Routing { queues: AddedField(Some(rule)), ..Routing::standard() });
+    for mut world in [disabled, hospitals(2, 0)] {
         refer_concurrently(&mut world, 2);
         refer_concurrently(&mut world, 1);
         assert_eq!(destinations(&world), [0, 0, 0]);
@@ -214,7 +215,10 @@ fn late_patient_counts_for_an_hour() {
     refer_concurrently(&mut world, 1);
     for (minutes, seconds) in [(55, 1_800), (70, 0)] {
         let now = world.now.plus_seconds(minutes * MINUTE);
-        assert_eq!(world.ledger.emergency_wait_seconds(ServiceId(0), 0, now), seconds);
+        assert_eq!(
+            world.ledger.emergency_wait_seconds(ServiceId(0), 0, now, QueueClass::Emergency),
+            seconds
+        );
     }
 }
 

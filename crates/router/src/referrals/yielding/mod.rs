@@ -12,7 +12,7 @@ pub(super) fn limit_query(view: &View, referral: &Referral, mut query: Query) ->
     if referral.is_casualty() && is_placed_at_once {
         query.casualty = referral.urgency();
     }
-    if !query.yields_to_emergencies {
+    if !query.yields_to_emergencies() {
         return query;
     }
 

@@ -9,8 +9,8 @@ use ledger::Operation;
 use ledger::model::Triage::{Green, Red, Yellow};
 use ledger::model::{
     AddedField, AgeGroup, Author, BedArea, BedType, CallerContext, FacilityId, FeatureLevel,
-    IncidentProfile, JustificationReason, Need, NeedKind, Pathway, PersonId, Position, QueueRule,
-    ReferralId, Role, Routing, ServiceId, ServiceKind, Text, Triage,
+    IncidentProfile, JustificationReason, Need, NeedKind, Pathway, PersonId, Position, QueueClass,
+    QueueRule, ReferralId, Role, Routing, ServiceId, ServiceKind, Text, Triage,
 };
 use ledger::operations::{
     AddIncidentPatients, ConfirmCapacity, IncidentPatient, IncidentTarget, InitialOffering,
@@ -106,9 +106,29 @@ fn only_emergencies_exceed_capacity() {
 }
 
 #[test]
+fn incident_spreads_its_emergencies_whatever_the_policy() {
+    let disabled = QueueRule { disabled: AddedField(Some(true)), ..QueueRule::DEFAULT };
+    for rule in [None, Some(disabled), Some(QueueRule::new(0))] {
+        let mut world = departments(&[(3, 10), (4, 10), (5, 10), (6, 10)]);
+        world.replace_policy(Routing { queues: AddedField(rule), ..Routing::standard() });
+        open_incident(&mut world, &[Red; 16], None);
+
+        let destinations = destinations(&world);
+        let counts =
+            [0, 1, 2, 3].map(|ward| destinations.iter().filter(|it| **it == Some(ward)).count());
+        assert!(counts.iter().all(|count| (2..=6).contains(count)), "{rule:?}: {counts:?}");
+
+        // The policy still decides whether other emergencies count the queue.
+        let class = QueueClass::Emergency;
+        let wait = world.ledger.emergency_wait_seconds(ServiceId(0), 900, world.now, class);
+        assert_eq!(wait > 0, rule.is_none(), "{rule:?}");
+    }
+}
+
+#[test]
 fn emergency_waits_only_for_emergencies() {
     let mut world = departments(&[(1, 10)]);
-    let queues = AddedField(Some(QueueRule { default_rate: 60 }));
+    let queues = AddedField(Some(QueueRule::new(60)));
     world.replace_policy(Routing { queues, ..Routing::standard() });
     open_incident(&mut world, &[Green, Yellow, Red, Red, Green], None);
     let referrals = world.ledger.referrals_from(ReferralId(0));

@@ -56,7 +56,7 @@ pub(crate) fn match_injuries(
     let travel = |candidate: &Candidate| candidate.cost_inputs.travel_seconds;
     let care = |it: &Candidate| TraumaCare::at(view, it.service, travel(it), now);
 
-    if query.yields_to_emergencies {
+    if query.yields_to_emergencies() {
         let nearest = candidates.iter().map(travel).fold(u32::MAX, u32::min);
         let farthest = nearest.saturating_add(SPARING_DETOUR_SECONDS_MAX);
         let best = candidates.iter().filter(|it| travel(it) <= farthest).filter_map(care).max();

@@ -41,7 +41,8 @@ fn define_pathway(world: &mut World) {
     };
     let (version, policy) = world.ledger.policy().expect("a policy");
     let mut policy = policy.clone();
-    policy.pathways.0 = Some(Arc::new(PathwayTable { rules: vec![rule] }));
+    policy.pathways.0 =
+        Some(Arc::new(PathwayTable { rules: vec![rule], ..PathwayTable::default() }));
     world.apply_ok(Operation::PutPolicy(PutPolicy { replaces: Some(version), policy }));
 }
 
@@ -50,6 +51,9 @@ fn most_capable_hospital_is_kept_for_the_worst_injured() {
     for (level, capabilities) in [(Level::Second, NEUROSURGERY), (Level::Third, &[][..])] {
         for capable in 0..3 {
             let mut world = departments(&[(1, 10), (4, 10), (8, 10)]);
+            // The hospitals are so fast that no queue outweighs the match.
+            let queues = AddedField(Some(QueueRule::new(u8::MAX)));
+            world.replace_policy(Routing { queues, ..Routing::standard() });
             equip(&mut world, capable, level, capabilities);
             let levels = [[Green; 9].as_slice(), &[Yellow; 3], &[Red; 6]].concat();
             open_incident(&mut world, &levels, None);
@@ -74,7 +78,7 @@ fn no_casualty_travels_far_for_a_better_match() {
 fn long_queue_sends_casualties_to_the_other_hospital() {
     for (triage, expected) in [(Red, [0, 1, 0]), (Yellow, [1, 0, 1]), (Green, [1, 1, 1])] {
         let mut world = departments(&[(1, 10), (2, 10)]);
-        let queues = AddedField(Some(QueueRule { default_rate: 1 }));
+        let queues = AddedField(Some(QueueRule::new(1)));
         world.replace_policy(Routing { queues, ..Routing::standard() });
         equip(&mut world, 0, Level::Third, NEUROSURGERY);
         open_incident(&mut world, &[triage; 3], None);

@@ -228,6 +228,7 @@ fn add_pathways(world: &mut World) {
 
     let (version, policy) = world.ledger.policy().unwrap();
     let mut policy = policy.clone();
-    policy.pathways.0 = Some(Arc::new(PathwayTable { rules: rules.to_vec() }));
+    policy.pathways.0 =
+        Some(Arc::new(PathwayTable { rules: rules.to_vec(), ..PathwayTable::default() }));
     world.apply_ok(Operation::PutPolicy(PutPolicy { replaces: Some(version), policy }));
 }
