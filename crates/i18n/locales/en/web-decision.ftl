@@ -57,12 +57,15 @@ web-decision-other-age = Ward for another age
 web-decision-other-age-advice = Tell the hospital the patient's age by telephone.
 web-decision-other-patients = Ward for other patients
 web-decision-other-patients-advice = It can give the care that this patient needs.
+web-decision-critical-bed = Intensive care bed
+web-decision-critical-bed-advice = It gives more care than was asked for; telephone the hospital.
 web-decision-no-ventilator = No ventilator in that ward
 web-decision-no-ventilator-advice = Call to confirm that one will be ready.
 web-decision-no-isolation = No isolation in that ward
 web-decision-no-isolation-advice = Call to confirm that they can isolate the patient.
 web-decision-unsuitable-wards = Wards that do not suit this patient
 web-decision-receiver-alternative = This ward usually receives other patients. Check this one's age and needs.
+web-decision-receiver-critical-bed = Intensive care was not requested for this patient. Check their age and needs.
 web-decision-receiver-entry = The patient enters through this ward, but needs another in your hospital. No bed is booked there.
 web-decision-receiver-stabilises = The patient comes only to be stabilised, and must then be referred to another hospital.
 

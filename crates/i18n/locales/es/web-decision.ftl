@@ -57,12 +57,15 @@ web-decision-other-age = Servicio para otra edad
 web-decision-other-age-advice = Avisa por teléfono la edad del paciente.
 web-decision-other-patients = Servicio para otro tipo de paciente
 web-decision-other-patients-advice = Puede darle la atención que necesita.
+web-decision-critical-bed = Cama de cuidados intensivos
+web-decision-critical-bed-advice = Da más cuidados de los que se pidieron; avisa por teléfono.
 web-decision-no-ventilator = Sin ventilador en ese servicio
 web-decision-no-ventilator-advice = Llama para confirmar que tendrán uno listo.
 web-decision-no-isolation = Sin aislamiento en ese servicio
 web-decision-no-isolation-advice = Llama para confirmar que pueden aislar al paciente.
 web-decision-unsuitable-wards = Servicios que no corresponden a este paciente
 web-decision-receiver-alternative = Este servicio suele recibir a otro tipo de paciente. Revisa su edad y lo que necesita.
+web-decision-receiver-critical-bed = Para este paciente no se pidieron cuidados intensivos. Revisa su edad y lo que necesita.
 web-decision-receiver-entry = El paciente entra por este servicio, pero necesita otro de tu hospital. Ahí no tiene cama reservada.
 web-decision-receiver-stabilises = El paciente viene solo a estabilizarse. Después habrá que referirlo a otro hospital.
 

@@ -45,6 +45,15 @@ impl Hospital<'_> {
         self.travel_seconds.saturating_add(self.wait_seconds)
     }
 
+    /// Returns that time as the page shows it, with the travel and the wait each rounded up.
+    pub const fn minutes_to_turn(&self) -> u32 {
+        self.travel_seconds.div_ceil(60) + self.wait_seconds.div_ceil(60)
+    }
+
+    pub fn minutes_to_treatment(&self) -> u32 {
+        self.minutes_to_turn() + self.door_seconds().div_ceil(60)
+    }
+
     pub fn seconds_to_treatment(&self) -> u32 {
         self.seconds_to_turn().saturating_add(self.door_seconds())
     }
@@ -208,7 +217,7 @@ impl Comparison<'_> {
             preparation,
             is_fallback: hospital.is_fallback(),
         };
-        let duration = format_duration(travel + wait + preparation);
+        let duration = format_duration(hospital.minutes_to_treatment());
 
         Destination {
             rank: 0,

@@ -37,6 +37,10 @@ pub fn drawbacks(
     let care = match fit {
         WardFit::Unspecified | WardFit::Preferred => return Vec::new(),
         WardFit::Alternative if is_other_age => None,
+        WardFit::Alternative if gives_more_care(need, kind) => Some(Drawback {
+            title: t!(context, "web-decision-critical-bed"),
+            advice: t!(context, "web-decision-critical-bed-advice"),
+        }),
         WardFit::Alternative => Some(Drawback {
             title: t!(context, "web-decision-other-patients"),
             advice: t!(context, "web-decision-other-patients-advice"),
@@ -60,10 +64,29 @@ pub fn drawbacks(
     care.into_iter().chain(age).collect()
 }
 
-/// Tells the receiving ward what to prepare for a patient whom it does not suit.
-pub fn receiver_warning(context: &RequestContext<'_>, fit: WardFit) -> Option<&'static str> {
-    match fit {
+/// Whether a ward is an intensive care unit, and the need is for less.
+fn gives_more_care(need: &v1::Need, kind: Option<v1::ServiceKind>) -> bool {
+    let is_critical = |area| matches!(area, BedArea::Intensive | BedArea::NeonatalIntensive);
+    match (need.kind, kind.and_then(|it| it.kind)) {
+        (Some(v1::need::Kind::Bed(needed)), Some(Kind::Bed(ward))) => {
+            is_critical(ward.area()) && !is_critical(needed.area())
+        }
+        _ => false,
+    }
+}
+
+/// Tells the receiving ward, of this `kind`, what to prepare for a patient whom it does not suit.
+pub fn receiver_warning(
+    context: &RequestContext<'_>,
+    referral: &v1::Referral,
+    kind: Option<v1::ServiceKind>,
+) -> Option<&'static str> {
+    let is_critical_bed = referral.need.as_ref().is_some_and(|need| gives_more_care(need, kind));
+    match referral.ward_fit() {
         WardFit::Unspecified | WardFit::Preferred => None,
+        WardFit::Alternative if is_critical_bed => {
+            Some(t!(context, "web-decision-receiver-critical-bed"))
+        }
         WardFit::Alternative => Some(t!(context, "web-decision-receiver-alternative")),
         WardFit::Entry => Some(t!(context, "web-decision-receiver-entry")),
         WardFit::Stabilising => Some(t!(context, "web-decision-receiver-stabilises")),

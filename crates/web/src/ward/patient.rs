@@ -189,11 +189,11 @@ impl Patient {
     ) -> Html {
         let is_wrong_age = self.is_wrong_age(facility, &bed.service);
         let age = is_wrong_age.then(|| t!(context, "web-ward-age-mismatch").to_owned());
+        let kind = places::service_kind(facility, &bed.service);
         let fit = self
             .referral
             .as_ref()
-            .map(v1::Referral::ward_fit)
-            .and_then(|fit| ward_fit::receiver_warning(context, fit))
+            .and_then(|referral| ward_fit::receiver_warning(context, referral, kind))
             .map(str::to_owned);
         let suspension = suspensions::ward_warning(context, bed);
 

@@ -146,3 +146,39 @@ fn emergency_is_sent_while_the_patients_referrals_are_unreadable() {
     desk.fail(None).enter("need", "cama rojo").shows("las referencias del paciente");
     desk.click_in("recommendation", "Enviar aquí").shows("Cama reservada");
 }
+
+#[test]
+fn recommendation_names_an_intensive_care_bed_and_leads_by_the_times_shown() {
+    let world = World::start();
+    for (serial, latitude) in [(4, 17.0602), (5, 17.0877)] {
+        let clues = format!("OCIMB90000{serial}");
+        let bed = json!({ "area": "BED_AREA_INTENSIVE", "ageGroup": "AGE_GROUP_ADULT" });
+        let facility = json!({
+            "clues": clues, "institutionCode": "IMB", "displayName": format!("Muestra {serial}"),
+            "level": "CARE_LEVEL_THIRD", "municipality": 20067, "timeZone": "America/Mexico_City",
+            "position": { "latitude": latitude, "longitude": -96.70 },
+            "capabilities": [{ "code": "catheterisation" }],
+            "services": [{ "code": "uci", "kind": { "bed": bed }, "beds": 4, "confirmed": true }],
+        });
+        world.post("facilities:import", &json!({ "facilities": [facility] }));
+        let beds = json!({ "free": 4 });
+        let count = json!({ "name": format!("facilities/{clues}/services/uci"), "beds": beds });
+        world.post("capacities:report", &json!({ "counts": [count] }));
+    }
+
+    let mut desk = world.staff(Role::Desk, OWN);
+    desk.click("Paciente sin identificar").enter("need", "urgencias hombre 58 años rojo IAMCEST");
+    desk.click("Sí, activar Código Infarto").reload_until("Muestra 5");
+    desk.shows("Cama de cuidados intensivos").hides("otro tipo de paciente");
+    desk.shows("Falta que un médico apruebe esta regla");
+
+    let text = desk.text();
+    let minutes_after = |label: &str| -> u32 {
+        let (_, rest) = text.split_once(label).expect(label);
+        rest.split_whitespace().next().and_then(|it| it.parse().ok()).expect(&text)
+    };
+    let best = minutes_after("Traslado") + minutes_after("Incluye");
+    let (before, _) = text.split_once(" min aprox.").expect("the next option has a time");
+    let next: u32 = before.rsplit(' ').next().and_then(|it| it.parse().ok()).expect(&text);
+    assert_eq!(minutes_after("La siguiente opción tarda"), next - best, "{text}");
+}

@@ -38,7 +38,11 @@ impl Results<'_> {
         let times = self.times(comparison, &hospital);
 
         let door = format_duration(hospital.door_seconds().div_ceil(60));
+        let has_wait = |it: &v1::Candidate| it.cost.is_some_and(|cost| cost.wait_seconds > 0);
         let note = html! {
+            @if self.request.has_unapproved_queues && self.found.candidates.iter().any(has_wait) {
+                (t!(context, "pathway-queues-unapproved")) " "
+            }
             @if hospital.door_seconds() > 0 { (t!(context, "web-decision-includes", door)) " " }
             @if self.can_send(best) { (t!(context, "web-desk-sending-explained")) }
             @else { (t!(context, "web-desk-referral-explained")) }
@@ -84,7 +88,7 @@ impl Results<'_> {
         let context = self.context;
         let mut others = Vec::new();
         for other in self.found.candidates.iter().filter(|it| it.facility != best.facility) {
-            others.push(self.hospital(other, Listing::Override)?.seconds_to_turn());
+            others.push(self.hospital(other, Listing::Override)?.minutes_to_turn());
         }
 
         let treatment = best.treatment.as_ref();
@@ -94,9 +98,9 @@ impl Results<'_> {
             return Ok(t!(context, "web-decision-can-stabilise").to_owned());
         }
 
-        let seconds = hospital.seconds_to_turn();
+        let minutes = hospital.minutes_to_turn();
         let next = others.into_iter().min();
-        if next.is_some_and(|next| next < seconds) {
+        if next.is_some_and(|next| next < minutes) {
             return Ok(t!(context, "web-decision-best-suited").to_owned());
         }
 
@@ -107,7 +111,7 @@ impl Results<'_> {
             t!(context, "web-decision-fastest-with", capabilities)
         };
 
-        let lead = next.map(|next| (next - seconds) / 60).filter(|minutes| *minutes > 0);
+        let lead = next.map(|next| next - minutes).filter(|lead| *lead > 0);
         Ok(match lead.map(format_duration) {
             Some(duration) => format!("{fastest} {}", t!(context, "web-decision-lead", duration)),
             None => fastest,

@@ -126,7 +126,7 @@ impl Results<'_> {
 
         let distance = place.distance_metres.map(|metres| Cell::Distance { metres: metres.into() });
         let distance = ui::optional(distance.map(|cell| context.cell_text(cell)));
-        let seconds = hospital.seconds_to_treatment();
+        let seconds = hospital.minutes_to_treatment() * 60;
         let report = context.report_age(place.heard_time, place.freshness());
         row.meta = ui::meta(&[&institution, &distance, &report]);
         if place.unreachable {
