@@ -410,6 +410,7 @@ fn required_level(operation: &Operation) -> u16 {
 
     match operation {
         _ if has_long_reason(operation) => 13,
+        _ if referrals::emergency_queues::overrides_defaults(operation) => 13,
         _ if uses_level_twelve(operation) => 12,
         Operation::LinkPerson(it) if it.grants_sign_in.0.is_some() => 11,
         Operation::RequestReferral(it) if it.summary.0.is_some() => 11,

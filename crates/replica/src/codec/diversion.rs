@@ -4,7 +4,7 @@ use super::message::{choice_messages, choices, messages};
 use super::value::enum_values;
 use ledger::model::{
     AddedCapabilities, AgeClass, CapabilityHours, CapabilitySet, DeclaredCapability,
-    FacilityCapabilities, Pathway, PathwayAnswer, PathwayRule, PathwayTable, PatientTraits,
+DisabledPathways,    FacilityCapabilities, Pathway, PathwayAnswer, PathwayRule, PathwayTable, PatientTraits,
     Suspension, SuspensionReason, SuspensionTarget, Suspensions, Treatment, TreatmentTier,
     ZoneOffset,
 };
@@ -16,7 +16,8 @@ messages! {
     FacilityCapabilities { 1 many declared, 2 many offsets }
     DeclaredCapability { 1 one capability, 2 one is_absent, 3 many hours }
     CapabilityHours { 1 one weekday, 2 one start_minute, 3 one end_minute }
-    PathwayTable { 1 many rules }
+    PathwayTable { 1 many rules, 10 added disabled }
+    DisabledPathways { 1 many pathways }
     PathwayRule {
         1 one pathway, 2 one primary, 3 one limit_seconds, 4 one fallback, 5 one is_approved,
         6 added onset_limit_seconds, 7 added door_seconds

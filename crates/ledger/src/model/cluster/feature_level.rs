@@ -364,6 +364,9 @@ features! {
     PathwayAnswers = 13,
     /// A case summary can have a long reason, which stays on disk.
     LongReasons = 13,
+    /// A policy has the default pathways and emergency queues, unless it disables or replaces them.
+    /// An incident's patients are always ranked by the queues.
+    EmergencyDefaults = 13,
 }
 
 impl Default for FeatureLevel {
