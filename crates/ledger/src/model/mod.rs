@@ -142,7 +142,7 @@ pub use referrals::incident::{Incident, IncidentMember, IncidentProfile};
 pub use referrals::note::{NoteKind, ReferralNote, ReferralNotes};
 pub use referrals::offer::{DeclineReason, Offer, OfferAnswer, OfferKind};
 pub use referrals::pathway::{
-DisabledPathways,    Pathway, PathwayAnswer, PathwayRule, PathwayTable, Treatment, TreatmentTier,
+    DisabledPathways, Pathway, PathwayAnswer, PathwayRule, PathwayTable, Treatment, TreatmentTier,
 };
 pub use referrals::queue_priority::QueuePriority;
 pub(crate) use referrals::referral::StageTimeouts;

@@ -4,9 +4,9 @@ use super::message::{choice_messages, choices, messages};
 use super::value::enum_values;
 use ledger::model::{
     AddedCapabilities, AgeClass, CapabilityHours, CapabilitySet, DeclaredCapability,
-DisabledPathways,    FacilityCapabilities, Pathway, PathwayAnswer, PathwayRule, PathwayTable, PatientTraits,
-    Suspension, SuspensionReason, SuspensionTarget, Suspensions, Treatment, TreatmentTier,
-    ZoneOffset,
+    DisabledPathways, FacilityCapabilities, Pathway, PathwayAnswer, PathwayRule, PathwayTable,
+    PatientTraits, Suspension, SuspensionReason, SuspensionTarget, Suspensions, Treatment,
+    TreatmentTier, ZoneOffset,
 };
 use ledger::operations::{Resume, Suspend};
 

@@ -11,7 +11,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::request::fields::Flag;
 use crate::ui::{self, Button, Field, Icon, Notice, Tag};
-use api::v1::{AgeClass, AgeGroup, BedArea, Sex, Triage};
+use api::v1::{AgeClass, AgeGroup, BedArea, Triage};
 use i18n::t;
 use input::values::need::ParsedNeed;
 use ledger::model::Capability;
@@ -49,8 +49,7 @@ impl NeedForm {
         } else if let Some(class) = self.age_class {
             typed.set_age_class(class.try_into().ok()?);
         } else if let Some(sex) = self.sex {
-            typed.summary.set_sex(sex.try_into().ok()?);
-            typed.is_pregnant &= typed.summary.sex() == Sex::Female;
+            typed.set_sex(sex.try_into().ok()?);
         } else if let Some(code) = &self.capability {
             let code = Capability::parse(code)?.to_string();
             if typed.capabilities.contains(&code) {

@@ -193,11 +193,12 @@ impl PatientFacts {
         recorded
     }
 
-    /// Fills in the age, sex, reason and pathway that the clerk did not type. The last two are
-    /// used only if the need is for a bed.
+    /// Fills in the age, sex, reason and pathway that the clerk did not type, so that the page
+    /// shows them. The last two are used only if the need is for a bed.
     pub fn fill_missing(&self, mut typed: ParsedNeed) -> ParsedNeed {
         let is_bed = typed.bed.area != 0;
         let recorded = self.recorded(&typed);
+        typed.prefer_record(&recorded);
         if let Some(referred) = &self.referred {
             fill_age_and_sex(&mut typed.summary, referred);
             if is_bed && typed.summary.reason.is_empty() {

@@ -17,7 +17,7 @@ use ledger::model::{Moment, PathwayRule, Triage};
 /// Returns the policy's rule for a pathway.
 pub(super) fn rule(view: &View, pathway: i32) -> Option<PathwayRule> {
     let (_, policy) = view.policy()?;
-    policy.pathways.0.as_ref()?.rules.iter().find(|rule| rule.pathway as i32 == pathway).copied()
+    policy.pathway_rules(view.level()).find(|rule| rule.pathway as i32 == pathway)
 }
 
 /// A need for a bed that is being completed. Its area is unspecified until something names one.

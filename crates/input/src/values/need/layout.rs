@@ -4,13 +4,12 @@
 //! *note* is prose: the reason keeps it whole, and it gives a fact only on clear evidence.
 
 use super::evidence;
-use super::triage::{self, Colour};
+use super::triage::{self, Colour, is_red_or_orange};
 use super::vocabulary::{AgeWord, Role, Term, Vocabulary};
 use super::words::{self, Gap, Mark, Phrase};
 use crate::normalize::normalize;
 use crate::values::capabilities::parse_capability;
 use crate::values::pathways::{is_refusal, parse_full_name};
-use api::convert::need::is_too_urgent_for_appointment;
 use ledger::model::Capability;
 use std::ops::Range;
 
@@ -232,7 +231,7 @@ impl<'a> Layout<'a> {
         // After a word of the note, `amarillo` may describe it. Reading red is the safer mistake.
         let phrase = &self.phrases[colour];
         let is_adjective = phrase.term.is_ambiguous || phrase.is_any(&["ROJA", "AMARILLA"]);
-        let is_urgent = phrase.term.triage.is_some_and(is_too_urgent_for_appointment);
+        let is_urgent = phrase.term.triage.is_some_and(is_red_or_orange);
         let is_clear = start < colour
             || colour + 1 < count && self.is_place(&self.phrases[colour + 1])
             || triage::colour_at(&self.phrases, colour) == Some(Colour::Named)
@@ -259,8 +258,7 @@ impl<'a> Layout<'a> {
         }
 
         let mut levels = asked.iter().copied().chain(lifted.iter().map(|at| &note[*at]));
-        let is_emergency =
-            levels.any(|it| it.term.triage.is_some_and(is_too_urgent_for_appointment));
+        let is_emergency = levels.any(|it| it.term.triage.is_some_and(is_red_or_orange));
         let has_place = asked.iter().any(|it| self.is_place(it));
         let is_wanted =
             |at: &usize| self.is_specialty(&note[*at]) && evidence::is_requested(&note, *at);

@@ -82,6 +82,15 @@ pub struct ParsedNeed {
     pub corrections: Vec<(String, String)>,
     /// The error to report if the text mentions urgency without clearly naming a triage level.
     unclear_triage: Option<ValueError>,
+    /// What only a doctor's note gave, so that the patient's record wins over it.
+    noted: Noted,
+}
+
+/// Whether each fact came from a note, and not from staff's own words or choices.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+struct Noted {
+    age: bool,
+    sex: bool,
 }
 
 impl ParsedNeed {
@@ -155,6 +164,7 @@ impl ParsedNeed {
         let is_known = class != AgeClass::Unspecified;
         let years = self.summary.age_years.filter(|years| is_known && fits_years(class, *years));
 
+        self.noted.age = false;
         self.age_class = class;
         self.summary.age_years = if is_newborn { Some(0) } else { years };
         self.is_pregnant &= !is_newborn;
@@ -171,6 +181,25 @@ impl ParsedNeed {
             BedArea::Newborn if is_known && !is_newborn => BedArea::General,
             area => area,
         });
+    }
+
+    /// Sets the sex, and drops a pregnancy that contradicts it.
+    pub fn set_sex(&mut self, sex: Sex) {
+        self.noted.sex = false;
+        self.summary.set_sex(sex);
+        self.is_pregnant &= sex == Sex::Female;
+    }
+
+    /// Replaces an age or a sex that only a doctor's note gave with the one in the patient's record.
+    pub fn prefer_record(&mut self, recorded: &CaseSummary) {
+        let differs = |years: &u32| self.noted.age && self.summary.age_years != Some(*years);
+        if let Some(years) = recorded.age_years.filter(differs) {
+            self.summary.age_years = Some(years);
+            self.set_age_class(class_of_years(years));
+        }
+        if self.noted.sex && recorded.sex != 0 {
+            self.set_sex(recorded.sex());
+        }
     }
 
     /// Sets the triage level, and clears any error about an unclear triage level.

@@ -127,6 +127,9 @@ pub(super) fn read(sentence: &mut Sentence<'_>, need: &mut ParsedNeed) -> Result
         need.bed.set_age_group(AgeGroup::Paediatric);
     }
     check_newborn(sentence, need)?;
+    need.noted.age = head.words.is_empty()
+        && head.periods.is_empty()
+        && !(tail.words.is_empty() && tail.periods.is_empty());
 
     read_pregnancy(sentence, need, weeks.is_some())?;
     Ok(is_newborn && is_preterm)
@@ -153,6 +156,7 @@ fn read_sex(sentence: &Sentence<'_>, need: &mut ParsedNeed) -> Result<(), ValueE
         .or_else(|| beside_number.then_some(Sex::Female));
     if let Some(sex) = implied.filter(|_| need.summary.sex == 0) {
         need.summary.set_sex(sex);
+        need.noted.sex = of_note == Some(sex) && own(&sentence.head).is_none();
     }
     Ok(())
 }

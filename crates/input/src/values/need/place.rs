@@ -2,13 +2,13 @@
 
 use super::ParsedNeed;
 use super::parser::Sentence;
+use super::triage::is_red_or_orange;
 use super::vocabulary::{AgeWord, Role, Vocabulary};
 use super::words::Phrase;
 use super::{hints, periods};
 use crate::values;
 use crate::values::error::{ValueError, invalid};
 use api::Order as _;
-use api::convert::policy::is_emergency;
 use api::v1::{AgeClass, BedArea, Sex, Triage};
 use i18n::t;
 use std::ops::Range;
@@ -57,7 +57,7 @@ pub(super) fn read_specialty(
     let is_visit = is_remote || sentence.has(Role::Visit);
     let is_bed = sentence.has(Role::Bed)
         || sentence.states(|term| term.area.is_some() || term.ventilator || term.isolation);
-    let is_emergency = is_emergency(None, need.triage);
+    let is_emergency = is_red_or_orange(need.triage);
     if is_bed && (is_emergency || !is_visit) {
         return Ok(());
     }
@@ -171,7 +171,7 @@ pub(super) fn read_bed(
 }
 
 fn implied_area(sentence: &Sentence<'_>, is_preterm: bool, need: &ParsedNeed) -> Option<BedArea> {
-    let is_emergency = is_emergency(None, need.triage);
+    let is_emergency = is_red_or_orange(need.triage);
     let suits = |area: &BedArea| *area != BedArea::Labour || need.is_pregnant;
     let of_specialty = area_of(&sentence.head, Role::Specialty);
     let of_reason = area_of(&sentence.head, Role::Reason).filter(suits);

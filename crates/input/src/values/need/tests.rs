@@ -375,6 +375,25 @@ fn pasted_note_is_kept_whole_and_gives_only_clear_facts() {
 }
 
 #[test]
+fn record_wins_over_a_note_but_not_over_staff() {
+    let recorded = CaseSummary { age_years: Some(8), sex: Sex::Male.into(), ..Default::default() };
+    let note = "Paciente femenino de 59 años con fiebre alta, tos productiva y disnea progresiva";
+
+    for (request, age, sex) in
+        [("urgencias naranja", 8, Sex::Male), ("mujer 40 años urgencias naranja", 40, Sex::Female)]
+    {
+        let typed = parse(&format!("{request} {note}"));
+        // A pressed chip writes the text again.
+        for mut need in [parse(&typed.to_text(Language::Es)), typed] {
+            need.prefer_record(&recorded);
+
+            let need = need.to_need().expect(request);
+            assert_eq!((need.age_years, need.sex()), (Some(age), sex), "{request}");
+        }
+    }
+}
+
+#[test]
 fn note_without_a_request_is_never_rejected() {
     for line in NOTES.lines().skip(3).filter(|it| !it.contains("70 años") && !it.contains("700")) {
         let (_, note) = line.rsplit_once('\t').expect(line);

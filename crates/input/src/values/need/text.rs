@@ -26,9 +26,28 @@ impl ParsedNeed {
             let read = parser::parse(&text, &vocabulary).ok();
             match read.and_then(|read| self.missing_denial(&read, &denials)) {
                 Some(denial) => denials.push(denial),
-                None => return text,
+                None => break,
             }
         }
+
+        // What only the note gave stays in the note, unless it would then be read differently.
+        let implicit = self.without_noted_facts().write(language, &denials);
+        let read = parser::parse(&implicit, &vocabulary);
+        if read.is_ok_and(|read| read.to_partial_need() == self.to_partial_need()) {
+            return implicit;
+        }
+        self.write(language, &denials)
+    }
+
+    fn without_noted_facts(&self) -> Self {
+        let mut need = self.clone();
+        if self.noted.age {
+            need.set_age_class(AgeClass::Unspecified);
+        }
+        if self.noted.sex {
+            need.summary.set_sex(Sex::Unspecified);
+        }
+        need
     }
 
     /// Returns a denial, other than those `written`, of something that only `read` has.

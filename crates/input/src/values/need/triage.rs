@@ -4,9 +4,13 @@ use super::ParsedNeed;
 use super::vocabulary::{Cue, Role};
 use super::words::{Gap, Phrase};
 use crate::values::error::{ValueError, invalid};
-use api::convert::need::is_too_urgent_for_appointment;
 use api_columns::tables::labels;
 use i18n::{Texts, t};
+
+/// Whether a level is so urgent that a text without a ward asks for an emergency's bed.
+pub(super) fn is_red_or_orange(level: i32) -> bool {
+    api::convert::policy::is_emergency(None, level)
+}
 
 /// What the words before a colour say about it.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -37,7 +41,7 @@ pub(super) fn colour_at(phrases: &[Phrase<'_>], index: usize) -> Option<Colour> 
     };
     let is_inside = is_description(index.checked_sub(1))
         && is_description(Some(index + 1))
-        && !is_too_urgent_for_appointment(level);
+        && !is_red_or_orange(level);
 
     Some(if subject.is_some_and(|it| it.has(Cue::Triage)) || phrases[index].key.contains(' ') {
         Colour::Named
