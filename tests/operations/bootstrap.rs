@@ -80,7 +80,8 @@ async fn cluster_books_nobody_until_it_has_a_policy() {
     cli("cluster init --author operator:1").await.expect_success();
     assert_ne!(cli(&book).await.stderr_field("reason"), Some("POLICY_MISSING"));
     let shown = cli("policy show").await.expect_success();
-    assert_eq!(shown.matches("approved = false").count(), 5, "{shown}");
+    assert_eq!(shown.matches("approved = false").count(), 4, "{shown}");
+    assert!(shown.contains("[routing.queues]"), "{shown}");
 
     wait_until("the health report names the unapproved rules", async || {
         let health = cli("cluster health").await.out;

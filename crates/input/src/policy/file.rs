@@ -148,7 +148,7 @@ struct Routing {
 struct QueueRule {
     #[serde(default = "default_rate")]
     default_emergencies_per_hour: u32,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     approved: bool,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     disabled: bool,
