@@ -63,11 +63,14 @@ impl CommandDraft<'_> {
             return AddedField(None);
         }
 
+        let rule = self.pathway_rule();
         let mut table = PathwayTable::default();
-        if self.model.level.supports(Feature::EmergencyDefaults) && self.rng.once_in(4) {
-            table.disabled.0 = Some(DisabledPathways { pathways: vec![Pathway::Stroke] });
+        if self.model.level.supports(Feature::EmergencyDefaults)
+            && self.model.policies.len() % 3 == 2
+        {
+            table.disabled.0 = Some(DisabledPathways { pathways: vec![rule.pathway] });
         } else {
-            table.rules.push(self.pathway_rule());
+            table.rules.push(rule);
         }
         AddedField(Some(Arc::new(table)))
     }

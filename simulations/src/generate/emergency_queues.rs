@@ -32,7 +32,7 @@ impl CommandDraft<'_> {
 
         let mut rule = QueueRule::new(self.rng.one_of([0, 1, 4]));
         if self.model.level.supports(Feature::EmergencyDefaults) {
-            rule.disabled.0 = self.rng.once_in(4).then_some(true);
+            rule.disabled.0 = (self.model.policies.len() % 3 == 1).then_some(true);
         }
         AddedField(Some(rule))
     }
