@@ -40,7 +40,7 @@ fn pasted_note_reaches_the_receiver_whole_and_lists_show_its_start() {
     let on_one_line = note.replace('\n', " ");
 
     desk.click("Paciente sin identificar").enter("need", &format!("cama rojo {note}x"));
-    desk.shows("el motivo admite hasta 2").enter("need", &format!("cama rojo {note}"));
+    desk.shows("El motivo admite hasta 2500").enter("need", &format!("cama rojo {note}"));
     let id = desk.shows("61 años").click_in("recommendation", "Enviar aquí").query("id");
     desk.shows(&on_one_line);
     world.staff(Role::Facility, NEIGHBOUR).reload_until(&on_one_line);
@@ -50,7 +50,7 @@ fn pasted_note_reaches_the_receiver_whole_and_lists_show_its_start() {
     desk.click_in("list-pending", &format!("Referencia {id}"));
     desk.fill("reason", &corrected).click("Enviar a la unidad que recibe").shows(&corrected);
     desk.fill("reason", &format!("{corrected}x")).click("Enviar a la unidad que recibe");
-    desk.shows("501 caracteres");
+    desk.shows("2501 caracteres");
 }
 
 #[test]

@@ -5,7 +5,7 @@ use super::{PATIENT_HOSPITAL, Scenario, outcome};
 use crate::authorization::with_headers;
 use crate::callers::HOSPITAL;
 use crate::people::registry;
-use crate::world::{DESK, OPERATOR, World, book, request_id, ward};
+use crate::world::{World, book, request_id, ward};
 use api::v1;
 use api::v1::booking_service_client::BookingServiceClient as Bookings;
 use api::v1::details_service_client::DetailsServiceClient as Details;
@@ -62,7 +62,7 @@ async fn emergency_keeps_the_start_of_its_reason_at_level_twelve() {
     world.hospital(HOSPITAL, 4).await;
     world.report(HOSPITAL, 1, 4).await;
     let raise = Command {
-        author: Some(Author { principal: OPERATOR.principal, role: Role::Operator }),
+        author: Some(Author { principal: 1, role: Role::Operator }),
         ..Command::without_request_id(Operation::RaiseLevel(RaiseLevel { to: FeatureLevel(12) }))
     };
     let deadline = Instant::now() + Duration::from_secs(10);
@@ -76,7 +76,7 @@ async fn emergency_keeps_the_start_of_its_reason_at_level_twelve() {
         person: patient.into_inner().number,
         triage: v1::Triage::Red.into(),
         summary: Some(summary(2_500)),
-        author: Some(DESK),
+        author: Some(v1::Author { principal: 7, role: v1::Role::Desk.into() }),
         ..book(&ward(HOSPITAL))
     };
     let booked = world.booking().await.book(request).await.expect("book the bed").into_inner();

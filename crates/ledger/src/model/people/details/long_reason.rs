@@ -7,7 +7,8 @@ use crate::model::people::envelope::Sealed;
 /// Identifies an encrypted summary with a long reason. A moved booking shares it with the old one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Digestible)]
 pub struct ReasonStub {
-    /// When it was written. Checkpoints group reasons by this time, so old groups rarely change.
+    /// When it was written, in whole seconds so that it fits in [`Self::key`]. Checkpoints group
+    /// reasons by this time, so old groups rarely change.
     pub written: Moment,
     /// The hash of the encrypted bytes, with which the ledger verifies them when it reads them.
     pub hash: u64,
@@ -17,6 +18,7 @@ impl ReasonStub {
     /// Describes a value.
     #[must_use]
     pub fn new(written: Moment, value: &Sealed) -> Self {
+        let written = Moment::from_seconds(written.seconds());
         Self { written, hash: record_hash(written.seconds(), value) }
     }
 
