@@ -80,7 +80,7 @@ families() {
   parent=$(patient "$1-W") child=$(patient "$1-X")
   desk cupo person represent --number "$child" --by "$parent" --as guardian
   cupo calendar share --person "$parent"
-  desk cupo person died --number "$(patient "$1-Y")"
+  desk cupo person died --number "$(patient "$1-Y")" --confirm-death
   cupo access end "desk:9$1"
   # A consent request that is still open at the end.
   desk cupo hold create "${theirs[@]}" --person "$child" --ask-person --seconds 900

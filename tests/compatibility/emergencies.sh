@@ -90,9 +90,9 @@ dependent_records() {
   local patient study
   patient=$(patient "$1-BD")
   desk cupo booking create "$(slot "$ours/skin-$1" 13)" --person "$patient"
-  desk cupo person died --person "$patient"
+  desk cupo person died --person "$patient" --confirm-death
   desk cupo person died --person "$patient" --mistake 'otro paciente'
-  desk cupo person died --person "$patient"
+  desk cupo person died --person "$patient" --confirm-death
 
   # A new phone revokes the patient's links, and a cancellation stays on the call list.
   patient=$(patient "$1-BE")

@@ -1,19 +1,17 @@
 //! The rules for deaths that several services share.
 
-use crate::access::Resource;
 use crate::access::operations::accessed_resources;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::{AppliedChange, GatewayState};
 use api::convert::booking::parse_reason;
 use api::{InputError, names, v1};
-use ledger::model::{PersonId, PersonStatus, Place, ReferralId, ReturnReason, Stage, Status};
+use ledger::model::ReturnReason;
 use ledger::operations::{EarlyCloseReason, PatientIdentity, Return, UndoReferralDeath};
 use ledger::{Done, Operation, View};
 use replica::Consistency;
 
-/// Rejects an operation that would record a death without the confirmation that it needs. A caller
-/// who does not say, as released clients cannot, may record a death that is not in doubt.
+/// Rejects an operation that would record a death without a confirmation.
 pub(super) async fn check_confirmed(
     gateway: &GatewayState,
     call: &CallContext,
@@ -26,13 +24,7 @@ pub(super) async fn check_confirmed(
 
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let operation = build(&view)?;
-    let is_needed = match reported_death(&view, &operation) {
-        Some((person, referral)) => {
-            confirmed == Some(false) || is_in_doubt(gateway, call, &view, person, referral)
-        }
-        None => passes_death_on(&view, &operation),
-    };
-    if !is_needed {
+    if !records_death(&view, &operation) {
         return Ok(());
     }
 
@@ -43,70 +35,20 @@ pub(super) async fn check_confirmed(
     Err(v1::ErrorReason::DeathUnconfirmed.into())
 }
 
-/// Returns the living person whose death an operation reports, and the referral that it closes.
-fn reported_death(view: &View, operation: &Operation) -> Option<(PersonId, Option<ReferralId>)> {
-    let patient_of = |id| Some((view.referral(id)?.person?, Some(id)));
-    let (person, referral) = match operation {
-        Operation::RecordDeath(it) if it.mistake.is_none() => (it.person, None),
-        Operation::CloseReferral(it) if it.exit == EarlyCloseReason::Died => {
-            patient_of(it.referral)?
-        }
-        Operation::ReturnReferral(it) if it.method == Return::Waived(ReturnReason::Died) => {
-            patient_of(it.referral)?
-        }
-        _ => return None,
-    };
-    let (person, record) = view.person(person).ok()?;
-    (!record.has_died()).then_some((person, referral))
-}
-
-/// Whether the caller may have the wrong person.
-fn is_in_doubt(
-    gateway: &GatewayState,
-    call: &CallContext,
-    view: &View,
-    person: PersonId,
-    referral: Option<ReferralId>,
-) -> bool {
-    let is_denied = |resource| gateway.check_access(call, view, &resource).is_err();
-    let open = || view.referrals_of(person).map(|(id, _)| id);
-    let may_be_two =
-        open().any(|one| open().any(|other| view.may_be_different_patients(one, other)));
-
-    let mut stays = view.live_commitments_of_person(person).filter_map(|id| view.commitment(id));
-    let is_in_bed_elsewhere = stays.any(|stay| {
-        matches!((stay.status, stay.place), (Status::Arrived, Place::Bed(_)))
-            && (referral.is_none() || stay.referral() != referral)
-            && view
-                .service_of(stay.place)
-                .is_some_and(|(_, it)| is_denied(Resource::Facility(it.facility)))
-    });
-
-    let stage = referral.and_then(|id| view.referral(id)).map(|it| it.stage);
-    let is_only_sender = stage == Some(Stage::Departed)
-        && !is_unidentified(view, person)
-        && is_denied(Resource::Death(person));
-    may_be_two || is_in_bed_elsewhere || is_only_sender
-}
-
-/// Whether an operation identifies a patient, and so applies one record's death to another.
-fn passes_death_on(view: &View, operation: &Operation) -> bool {
+/// Whether an operation reports a death, or applies one record's death to another.
+fn records_death(view: &View, operation: &Operation) -> bool {
     let has_died = |id| view.person(id).is_ok_and(|(_, record)| record.has_died());
     match operation {
+        Operation::RecordDeath(it) => it.mistake.is_none(),
+        Operation::CloseReferral(it) => it.exit == EarlyCloseReason::Died,
+        Operation::ReturnReferral(it) => it.method == Return::Waived(ReturnReason::Died),
         Operation::IdentifyPatient(it) => {
             view.referral(it.referral).and_then(|referral| referral.person).is_some_and(has_died)
                 && !matches!(it.identity, PatientIdentity::Known(person) if has_died(person))
         }
-        Operation::MergePersons(it) => {
-            has_died(it.duplicate) != has_died(it.into)
-                && (is_unidentified(view, it.duplicate) || is_unidentified(view, it.into))
-        }
+        Operation::MergePersons(it) => has_died(it.duplicate) != has_died(it.into),
         _ => false,
     }
-}
-
-fn is_unidentified(view: &View, person: PersonId) -> bool {
-    view.person(person).is_ok_and(|(_, record)| record.status == PersonStatus::Unidentified)
 }
 
 /// Undoes the death that closed a referral.

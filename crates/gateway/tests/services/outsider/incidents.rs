@@ -64,7 +64,7 @@ impl Crash {
             receiver,
             operator,
             referral: patient.referral,
-            death_confirmed: None,
+            death_confirmed: Some(true),
         }
     }
 
@@ -186,6 +186,7 @@ async fn sender_records_and_undoes_a_death_in_transit() {
     let mut crash = Crash::open(HOSPITAL, Triage::Red).await;
     assert_eq!(crash.identify_as_ana(&crash.operator).await, "");
     crash.depart().await;
+    crash.death_confirmed = None;
     assert_eq!(crash.close_as_died(&crash.receiver).await, "NOT_YOUR_INSTITUTION");
     assert_eq!(crash.close_as_died(&crash.coordinator).await, "DEATH_UNCONFIRMED");
     crash.death_confirmed = Some(true);
@@ -239,11 +240,14 @@ async fn coordinator_without_coverage_records_a_death_only_before_arrival() {
 async fn identifying_a_dead_casualty_needs_a_confirmation() {
     let mut crash = Crash::open(HOSPITAL, Triage::Red).await;
     crash.arrive().await;
-    crash.death_confirmed = Some(false);
-    assert_eq!(crash.close_as_died(&crash.receiver).await, "DEATH_UNCONFIRMED");
+    for confirmed in [Some(false), None] {
+        crash.death_confirmed = confirmed;
+        assert_eq!(crash.close_as_died(&crash.receiver).await, "DEATH_UNCONFIRMED");
+    }
 
-    crash.death_confirmed = None;
+    crash.death_confirmed = Some(true);
     assert_eq!(crash.close_as_died(&crash.receiver).await, "");
+    crash.death_confirmed = None;
     assert_eq!(crash.identify_as_ana(&crash.receiver).await, "DEATH_UNCONFIRMED");
 
     crash.death_confirmed = Some(true);
@@ -252,16 +256,36 @@ async fn identifying_a_dead_casualty_needs_a_confirmation() {
 }
 
 #[tokio::test]
-async fn death_of_a_person_in_care_elsewhere_needs_a_confirmation() {
+async fn recording_a_death_or_merging_with_one_needs_a_confirmation() {
     let crash = Crash::open(HOSPITAL, Triage::Red).await;
-    crash.arrive().await;
-    assert_eq!(crash.identify_as_ana(&crash.receiver).await, "");
-    let covering = crash.scenario.staff(20, Role::Desk, PATIENT_HOSPITAL);
-    assert_eq!(crash.scenario.record_death(&covering).await, "DEATH_UNCONFIRMED");
-    assert_eq!(crash.scenario.record_death(&crash.coordinator).await, "NOT_YOUR_INSTITUTION");
+    let mut people = super::People::new(crash.operator.clone());
+    let ana = by_curp(&curp(ANA_CURP_PREFIX));
+    let other = v1::RegisterPersonRequest {
+        person: by_curp(&curp("MUER850307MNESJS0")),
+        request_id: request_id(),
+        ..Default::default()
+    };
+    people.register_person(other.clone()).await.expect("register her other record");
 
-    crash.scenario.refer(&crash.scenario.staff(21, Role::Desk, HOSPITAL)).await;
-    assert_eq!(crash.close_as_died(&crash.receiver).await, "DEATH_UNCONFIRMED");
+    for (death_confirmed, expected) in [(None, "DEATH_UNCONFIRMED"), (Some(true), "")] {
+        let death = v1::RecordDeathRequest {
+            person: ana.clone(),
+            death_confirmed,
+            request_id: request_id(),
+            ..Default::default()
+        };
+        assert_eq!(outcome(people.record_death(death).await), expected);
+    }
+    for (death_confirmed, expected) in [(None, "DEATH_UNCONFIRMED"), (Some(true), "")] {
+        let merge = v1::MergePersonsRequest {
+            duplicate: ana.clone(),
+            into: other.person.clone(),
+            death_confirmed,
+            request_id: request_id(),
+            ..Default::default()
+        };
+        assert_eq!(outcome(people.merge_persons(merge).await), expected);
+    }
 }
 
 #[tokio::test]

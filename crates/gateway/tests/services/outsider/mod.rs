@@ -208,7 +208,12 @@ impl Scenario {
     async fn record_death(&self, caller: &Connection) -> String {
         let person = by_curp(&curp(ANA_CURP_PREFIX));
         let request_id = request_id();
-        let request = v1::RecordDeathRequest { person, request_id, ..Default::default() };
+        let request = v1::RecordDeathRequest {
+            person,
+            death_confirmed: Some(true),
+            request_id,
+            ..Default::default()
+        };
         outcome(People::new(caller.clone()).record_death(self.with_patient(request)).await)
     }
 

@@ -133,6 +133,7 @@ async fn death_that_prevents_removing_a_curp_is_journalled() {
     let rosa = register(&scenario.outsider(), rosa).await.person;
     let death = v1::RecordDeathRequest {
         person: by_curp(&curp(ROSA)),
+        death_confirmed: Some(true),
         request_id: request_id(),
         ..Default::default()
     };

@@ -147,7 +147,12 @@ async fn new_phone_death_and_erasure_end_a_code() {
     let his = phone.sign_in_code(&caller, BETO).await;
     let mut people = PeopleServiceClient::new(operator);
     let person = by_curp(&curp(BETO));
-    let death = v1::RecordDeathRequest { person, request_id: request_id(), ..Default::default() };
+    let death = v1::RecordDeathRequest {
+        person,
+        death_confirmed: Some(true),
+        request_id: request_id(),
+        ..Default::default()
+    };
     people.record_death(death).await.expect("record the death");
     assert_wrong(&caller, BETO, &his).await;
 

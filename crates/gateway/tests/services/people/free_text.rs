@@ -99,7 +99,8 @@ async fn reasons_are_encrypted_and_hidden_by_erasure_after_a_merge() {
     let name = || "bookings/0".to_owned();
 
     for mistake in [String::new(), longest_reason()] {
-        let death = request!(RecordDeathRequest { person: by_curp(&curp(ANA)), mistake });
+        let person = by_curp(&curp(ANA));
+        let death = request!(RecordDeathRequest { person, mistake, death_confirmed: Some(true) });
         people.record_death(death).await.expect("record or undo the death");
     }
     bookings.book(over_capacity(ana)).await.expect("book");

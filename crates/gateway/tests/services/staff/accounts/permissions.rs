@@ -91,7 +91,8 @@ impl Cluster {
             token,
             ReferralServiceClient.close_referral(CloseReferralRequest {
                 name,
-                reason: v1::CloseReason::Died.into()
+                reason: v1::CloseReason::Died.into(),
+                death_confirmed: Some(true)
             })
         );
         let place = v1::Place { place: Some(v1::place::Place::Name(ward(HOSPITAL))) };
