@@ -9,7 +9,7 @@ use ledger::limits::{
     OFFER_CANDIDATES_MAX,
 };
 use ledger::model::{
-    Acceptance, AddedField, AgeClass, AgeGroup, Author, BedCount, Decision, DeclineReason,
+    Acceptance, AddedField, AgeClass, AgeGroup, Author, BedArea, BedCount, Decision, DeclineReason,
     FacilityId, Feature, Intake, Level, Moment, Need, NeedKind, OfferAnswer, Pathway,
     PatientTraits, Place, Position, RankedCandidate, Referral, ReferralId, ReturnReason, Revision,
     Role, ServiceId, ServiceKind, Sex, SlotId, Stage, Suggestion, Text, Triage,
@@ -126,7 +126,7 @@ impl CommandDraft<'_> {
         let triage = (!self.rng.once_in(3)).then(|| self.triage_level());
         let urgent = triage.is_some_and(|triage| triage <= Triage::Orange);
         let is_deliberate = self.model.level.0 >= 11 && self.rng.once_in(4);
-        Operation::RequestReferral(RequestReferral {
+        let mut request = RequestReferral {
             origin: (!self.rng.once_in(3)).then(|| self.pick_facility()),
             person: (!self.rng.once_in(8)).then(|| self.random_person()),
             need: self.need(),
@@ -138,7 +138,20 @@ impl CommandDraft<'_> {
             ),
             summary: self.initial_summary(),
             allow_conflict: AddedField(is_deliberate.then_some(true)),
-        })
+        };
+
+        // Random patients and senders would rarely meet again with another need.
+        if self.model.level.supports(Feature::OneBed) && self.rng.once_in(3) {
+            let earlier = self.pick_referral(Referral::awaits_bed);
+            if let Some(earlier) = self.model.referrals.get(&earlier) {
+                request.person = earlier.person;
+                request.origin = earlier.origin;
+            }
+            if let NeedKind::Bed { area, .. } = &mut request.need.kind {
+                *area = self.rng.one_of([BedArea::Emergency, BedArea::Intensive, BedArea::Burns]);
+            }
+        }
+        Operation::RequestReferral(request)
     }
 
     fn set_pathway(&mut self) -> Operation {

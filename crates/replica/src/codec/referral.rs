@@ -77,7 +77,7 @@ messages! {
         17 one last_offer, 18 many skipped_services, 19 maybe decision, 20 added known_at,
         21 added triaged_by, 22 added lost_ward, 23 added before_close, 30 added acknowledgement,
         40 added member, 55 added notes, 70 added watch, 80 added unconfirmed_emergency,
-        90 added coordination
+        90 added coordination, 130 added additional
     }
     DestinationWatch { 1 one declared, 2 one was_suitable, 3 one was_in_time, 4 maybe next_review }
     ReferralTimes {

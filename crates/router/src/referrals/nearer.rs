@@ -75,6 +75,7 @@ pub(crate) fn retain_nearer_candidates(
             referral.need
         };
         if commitment.overdue
+            || commitment.is_undecided()
             || view.bed_alert(bed).is_some()
             || !view.ward_suits(service, &need)
             || leaves_origin && sending_facility(view, referral) == Some(record.facility)

@@ -28,7 +28,7 @@ impl Model {
     pub fn blocking_referral(&self, id: ReferralId, referral: &Referral) -> Option<ReferralId> {
         let mut others = self.other_placed_referrals(id, referral).into_iter();
         if !self.is_emergency_referral(referral) {
-            return others.next();
+            return others.find(|other| !self.outranks(id, referral, *other));
         }
         others.find(|other| {
             let other = &self.referrals[other];
@@ -56,7 +56,7 @@ impl Model {
                 record.stage,
                 Stage::Offered | Stage::Accepted | Stage::TransportArranged | Stage::Departed
             );
-            let same = record.need.kind.class() == referral.need.kind.class();
+            let same = self.is_same_kind(referral, record);
             let is_foreign = self.is_bed_emergency(referral) && !self.same_sender(referral, record);
             *other != id && !is_foreign && waits && same && record.commitment.is_some()
         });

@@ -6,6 +6,7 @@ pub(crate) mod corrections;
 pub(crate) mod exchanges;
 pub(crate) mod groups;
 pub(crate) mod needs;
+pub(crate) mod one_bed;
 pub(crate) mod patient_limits;
 mod reception;
 mod second_beds;
@@ -180,7 +181,10 @@ impl Model {
             self.insert_commitment(commitment);
         }
         if referral.is_none() {
-            places.iter().for_each(|place| self.close_overtaken_referrals(operation, *place));
+            for place in places {
+                self.close_overtaken_referrals(operation, place);
+                self.replace_beds_by_booking(operation, place, first);
+            }
         }
         Ok(Granted { first, fencing, items, choices })
     }

@@ -20,7 +20,7 @@ impl Model {
         sender.is_some_and(|id| Some(self.surviving_facility(id)) == self.caller.facility.0)
     }
 
-    fn has_referred(&self, referral: &Referral) -> bool {
+    pub(super) fn has_referred(&self, referral: &Referral) -> bool {
         self.author == Some(referral.author) || self.works_at_sender(referral.origin)
     }
 
@@ -56,7 +56,7 @@ impl Model {
                 && is_awaited
                 && bed.extras.referral.is_none()
                 && origin != Some(self.services[&ward].facility)
-                && self.admits(ward, &referral.need)
+                && (self.admits(ward, &referral.need) || self.outlasts(bed.place, referral))
                 && self.booking_alert(**id).is_none()
                 && !self.excludes_corrected_age(**id)
         });
@@ -80,7 +80,8 @@ impl Model {
             if is_own
                 && record.awaits_bed()
                 && hold.granted_at < record.requested
-                && self.place_class(hold.place) == Some(record.need.kind.class())
+                && (self.place_class(hold.place) == Some(record.need.kind.class())
+                    || self.is_in_other_area(record, hold.place))
             {
                 return Err(Rejection::ReferralPending { referral });
             }
@@ -99,7 +100,8 @@ impl Model {
                 && bed.person.map(resolve) == Some(resolve(person))
                 && matches!((bed.place, bed.status), (Place::Bed(_), Status::Booked))
                 && bed.extras.referral.is_none()
-                && self.place_class(bed.place) == self.place_class(hold.place)
+                && (self.place_class(bed.place) == self.place_class(hold.place)
+                    || self.level.0 >= 13 && matches!(hold.place, Place::Bed(_)))
         });
         let booking: Vec<_> = later.map(|(id, _)| *id).take(32).collect();
         if booking.is_empty() { Ok(()) } else { Err(Rejection::HasAnother { booking }) }
@@ -146,7 +148,11 @@ impl Model {
                 return bed.status != Status::Held || bed.deadline > self.moment;
             }
             let is_booking = operation.terms == HoldOrBook::Book;
-            if is_booking && bed.extras.referral.is_none() && bed.author == self.author {
+            if self.level.0 < 13
+                && is_booking
+                && bed.extras.referral.is_none()
+                && bed.author == self.author
+            {
                 return false;
             }
             let is_own = match bed.extras.referral.and_then(|id| self.referrals.get(&id)) {
@@ -169,6 +175,7 @@ impl Model {
             let is_more_urgent = operation.triage.is_some_and(|triage| triage < referred);
             !(is_more_urgent && operation.terms == HoldOrBook::Book)
                 && self.place_class(place) == Some(referral.need.kind.class())
-        })
+        })?;
+        self.check_other_areas(operation, place)
     }
 }

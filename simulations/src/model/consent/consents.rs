@@ -49,7 +49,9 @@ impl Model {
             dispute: AddedField(None),
             proxy: self.consent_proxy(),
         };
-        self.insert_consent(consent).map(Done::Consent)
+        let id = self.insert_consent(consent)?;
+        self.settle_ended_emergencies(person);
+        Ok(Done::Consent(id))
     }
 
     fn insert_consent(&mut self, consent: Consent) -> Result<ConsentId, Rejection> {

@@ -1,6 +1,7 @@
 //! A second referral of one patient for the same kind of place.
 
 use crate::model::Model;
+use crate::model::bookings::one_bed::is_step_down;
 use ledger::Done;
 use ledger::model::{AddedField, CloseReason, PersonId, Referral, ReferralId, Stage, Triage};
 use ledger::operations::InitialOffering;
@@ -12,7 +13,7 @@ impl Model {
         let mut all = referral.person.map_or_else(Vec::new, |person| self.referrals_of(person));
         all.retain(|id| {
             let other = &self.referrals[id];
-            other.stage <= Stage::Departed && other.need.kind.class() == referral.need.kind.class()
+            other.stage <= Stage::Departed && self.is_same_kind(referral, other)
         });
         all
     }
@@ -66,7 +67,7 @@ impl Model {
             let keeps_bed = self.can_share_bed(first, request)
                 && self.moment < first.expected_arrival
                 && (found_nothing || stayed && first.was_booked_in_emergency());
-            keeps_bed || stayed && first.stage == Stage::Searching
+            keeps_bed || stayed && first.stage == Stage::Searching && !is_step_down(first, request)
         })?;
         let is_worse = self.urgency(request) < self.urgency(&self.referrals[&id]);
         let primary = self.primary_treatment(&request.need);
@@ -105,7 +106,11 @@ impl Model {
 
     pub(super) fn replace_searches(&mut self, new: ReferralId) {
         for id in self.own_emergencies(&self.referrals[&new]) {
-            if id != new && self.referrals[&id].commitment.is_none() {
+            let other = &self.referrals[&id];
+            if id != new
+                && other.commitment.is_none()
+                && !is_step_down(other, &self.referrals[&new])
+            {
                 self.close_referral(id, CloseReason::TakenElsewhere);
             }
         }

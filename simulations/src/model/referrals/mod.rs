@@ -218,6 +218,10 @@ impl Model {
             acknowledgement: AddedField(None),
             member: AddedField(None),
             notes: AddedField(None),
+            additional: AddedField(match operation.allow_conflict.0 {
+                Some(true) if self.level.0 >= 13 => Some(true),
+                _ => None,
+            }),
         }
     }
 
@@ -266,7 +270,9 @@ impl Model {
         }
         let was_routine = self.has_working_days(&self.referrals[&operation.referral]);
         let is_routine = self.has_working_days(&referral);
+        let was_emergency = self.is_emergency_referral(&self.referrals[&operation.referral]);
         self.change_referral(operation.referral, |stored| *stored = referral);
+        self.follow_emergency(operation.referral, was_emergency);
         let acts_now =
             stage == Stage::Offered && !is_routine && !self.has_mutant(ModelMutant::UrgentWaits);
         let worse = if acts_now { worse } else { None };

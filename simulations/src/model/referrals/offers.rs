@@ -178,6 +178,7 @@ impl Model {
         if !self.has_mutant(ModelMutant::LostOffersStayOpen) {
             self.end_offers(id, Some(number), OfferAnswer::Lost);
         }
+        self.replace_beds_by_referral(id);
         if self.is_emergency_referral(&self.referrals[&id]) {
             self.release_competing_places(id);
         }

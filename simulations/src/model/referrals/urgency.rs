@@ -4,7 +4,7 @@ use crate::model::Model;
 use crate::model::consent::legal_basis::AccessRequest;
 use ledger::Rejection;
 use ledger::model::{
-    Action, AddedField, Basis, BasisKind, CommitmentId, OfferAnswer, OfferKind, Referral,
+    Action, AddedField, Basis, BasisKind, CommitmentId, OfferAnswer, OfferKind, PersonId, Referral,
     ReferralId, Stage, Status, Triage,
 };
 use ledger::operations::InitialOffering;
@@ -67,6 +67,62 @@ impl Model {
             Ok(()) | Err(Rejection::AwaitingAnswer { .. }) => {}
             Err(_) => self.end_offers(id, None, OfferAnswer::Ended),
         }
+    }
+
+    /// Ends or renews the emergency on which a referral's place depends, after a new triage level.
+    pub(super) fn follow_emergency(&mut self, id: ReferralId, was_emergency: bool) {
+        let referral = &self.referrals[&id];
+        let Some(place) = referral.commitment else { return };
+        if self.level.0 < 13 || referral.incident().is_some() {
+            return;
+        }
+
+        let extras = &self.commitments[&place].extras;
+        let is_undecided = extras.decision_deadline.is_some();
+        let emergency = extras.basis.filter(|basis| basis.kind == BasisKind::Emergency);
+        match (was_emergency, self.is_emergency_referral(referral), emergency) {
+            (true, false, Some(basis)) if !is_undecided && !referral.has_left() => {
+                self.on_basis_ended(BasisKind::Emergency, basis.reference, None);
+            }
+            (false, true, _) if is_undecided => {
+                let Ok(basis) = self.emergency_basis(id, place) else { return };
+                self.set_basis(place, basis);
+            }
+            _ => return,
+        }
+        self.record_offer_basis(place);
+    }
+
+    /// Moves a patient's bookings whose emergency has ended to the basis that they have now.
+    pub(crate) fn settle_ended_emergencies(&mut self, person: PersonId) {
+        let undecided = self.commitments.iter().filter(|(_, booking)| {
+            self.level.0 >= 13
+                && booking.status.is_live()
+                && booking.extras.decision_deadline.is_some()
+                && booking.extras.basis.is_some_and(|basis| basis.kind == BasisKind::Emergency)
+                && booking.person.is_some_and(|id| self.resolve_person(id) == Ok(person))
+        });
+        for id in undecided.map(|(id, _)| *id).collect::<Vec<_>>() {
+            if let Ok(basis) = self.recheck_basis(id, Action::Book) {
+                self.set_basis(id, basis);
+                self.record_offer_basis(id);
+            }
+        }
+    }
+
+    fn record_offer_basis(&mut self, booking: CommitmentId) {
+        let extras = &self.commitments[&booking].extras;
+        let basis = extras.basis.filter(|_| extras.decision_deadline.is_none());
+        let is_awaited = |id: &ReferralId| {
+            self.referrals.get(id).is_some_and(|it| it.pending_booking() == Some(booking))
+        };
+        let Some(id) = extras.referral.filter(is_awaited) else { return };
+        self.change_referral(id, |referral| {
+            for offer in referral.offers.iter_mut().filter(|it| it.answer == OfferAnswer::Accepted)
+            {
+                offer.basis = AddedField(basis);
+            }
+        });
     }
 
     /// Books the place held for a referral that became an emergency, if the hold is live and there

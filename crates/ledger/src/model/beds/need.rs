@@ -75,6 +75,15 @@ impl NeedKind {
         }
     }
 
+    /// Returns the area of a bed.
+    #[must_use]
+    pub const fn area(self) -> Option<BedArea> {
+        match self {
+            Self::Bed { area, .. } => Some(area),
+            Self::Slot { .. } => None,
+        }
+    }
+
     /// Returns the class of services that can meet the need. Patients whose needs have the same
     /// class compete for the same beds or slots.
     #[must_use]
@@ -211,11 +220,17 @@ impl Need {
     /// Returns this need, plus the requirements of `earlier` that it leaves out.
     #[must_use]
     pub fn with_requirements_of(mut self, earlier: &Self) -> Self {
-        if let NeedKind::Bed { age, isolation, ventilator, .. } = &mut self.kind
+        if let NeedKind::Bed { area, age, isolation, ventilator } = &mut self.kind
             && let NeedKind::Bed {
-                age: stated, isolation: isolated, ventilator: ventilated, ..
+                area: care,
+                age: stated,
+                isolation: isolated,
+                ventilator: ventilated,
             } = earlier.kind
         {
+            if care.includes_care_of(*area) {
+                *area = care;
+            }
             *isolation |= isolated;
             *ventilator |= ventilated;
             if *age == AgeGroup::Any {

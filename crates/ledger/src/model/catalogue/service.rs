@@ -188,6 +188,18 @@ impl BedArea {
     pub const fn has_cots(self) -> bool {
         matches!(self, Self::Newborn | Self::NeonatalIntensive)
     }
+
+    /// Whether this is intensive care, which also gives the lesser care of `other`.
+    #[must_use]
+    pub const fn includes_care_of(self, other: Self) -> bool {
+        match other {
+            Self::Emergency | Self::General | Self::Intermediate => {
+                matches!(self, Self::Intensive | Self::NeonatalIntensive)
+            }
+            Self::Newborn => matches!(self, Self::NeonatalIntensive),
+            _ => false,
+        }
+    }
 }
 
 numbered!(BedArea:

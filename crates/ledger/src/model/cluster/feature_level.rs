@@ -359,6 +359,11 @@ features! {
     DetailsOnDisk = 12,
     /// The event of an extension says whether it extended a booking or a hold.
     BookingExtensions = 12,
+    /// A sender has one bed for a patient, whatever its area, unless they ask for another. The bed
+    /// of a patient who worsens before leaving replaces the earlier one.
+    OneBed = 13,
+    /// An emergency stops being a legal basis if its triage is lowered before the patient leaves.
+    LoweredEmergencies = 13,
 }
 
 impl Default for FeatureLevel {

@@ -128,6 +128,8 @@ pub struct Referral {
     pub watch: AddedField<DestinationWatch>,
     /// The regulator, calls, texts and crew; unset until there is one.
     pub coordination: AddedField<Arc<Coordination>>,
+    /// Set if the sender asked for this bed as well as the patient's others.
+    pub additional: AddedField<bool>,
 }
 
 /// The triage level that a rule set derives from a questionnaire. It can raise the urgency that a

@@ -27,7 +27,7 @@ use smallvec::SmallVec;
 /// (for example, at both ends of a teleconsultation, or for a course of visits). A hold never
 /// blocks a direct booking.
 ///
-/// A person cannot have two places in one slot. A second bed of the same kind, an overlapping
+/// A person cannot have two places in one slot. A second bed, an overlapping
 /// visit, or a visit beyond the [daily limit](crate::limits::DAILY_VISITS_MAX) must be requested
 /// explicitly.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
@@ -252,7 +252,9 @@ impl Hold {
         }
         if referral.is_none() {
             for (item, choice) in self.items.iter().zip(choices) {
-                self.close_overtaken_referrals(context, item.candidates[usize::from(choice)]);
+                let place = item.candidates[usize::from(choice)];
+                self.close_overtaken_referrals(context, place);
+                self.replace_other_areas(context, place, first);
             }
         }
 

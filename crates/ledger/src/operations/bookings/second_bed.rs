@@ -1,4 +1,5 @@
-//! Stops a transfer that is entered twice from taking two beds, whatever its triage level.
+//! Stops a transfer that is entered twice from taking two beds, whatever its triage level. An
+//! emergency's booking in another area replaces the sender's earlier bed instead.
 //!
 //! Anyone who knows a patient's number can declare an emergency for them. Another sender's bed
 //! therefore stops an emergency only in the same ward, or if the transfer is entered afterwards.
@@ -6,12 +7,19 @@
 use super::hold::{Hold, HoldOrBook};
 use crate::limits::LISTED_CONFLICTS_MAX;
 use crate::model::{
-    Author, CloseReason, Commitment, CommitmentId, FacilityId, Feature, PersonId, Place, Referral,
-    Stage, Status, Triage,
+    Author, BedArea, CloseReason, Commitment, CommitmentId, FacilityId, Feature, PersonId, Place,
+    Referral, ReferralId, ServiceKind, Stage, Status, Triage,
 };
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
+
+/// The sender's referrals and direct bookings for one patient in other areas than a new bed's.
+#[derive(Default)]
+struct OtherAreas<'a> {
+    referrals: Vec<(ReferralId, &'a Referral)>,
+    bookings: Vec<(CommitmentId, BedArea)>,
+}
 
 impl Hold {
     /// Rejects an agreed transfer while its sender's referral could take another bed.
@@ -47,12 +55,12 @@ impl Hold {
             None => context.is_sender(bed.author, bed.sender()),
         };
         let is_booking = self.terms == HoldOrBook::Book;
+        let may_repeat = is_booking && !state.level.supports(Feature::OneBed);
         let is_repeated = |bed: &Commitment| match (bed.place, bed.status) {
             (Place::Slot(_), _) => false,
             (_, Status::Held) => self.agreed.0.is_some() && bed.deadline > context.moment,
             _ if self.agreed.0.is_some() => true,
-            // Released clients may repeat their own emergency booking, and get both beds listed.
-            _ if is_booking && bed.referral().is_none() && bed.author == context.author => false,
+            _ if may_repeat && bed.referral().is_none() && bed.author == context.author => false,
             _ if bed.place == place => true,
             (other, status) => {
                 status == Status::Booked && class_of(other) == class_of(place) && is_own(bed)
@@ -68,7 +76,83 @@ impl Hold {
         check_no_own_referral(context, person, |referral| {
             Ok(referral.need.kind.class()) == class_of(place)
                 && referral.urgency().is_some_and(|referred| referred <= urgency)
-        })
+        })?;
+        self.check_other_areas(context, place, urgency)
+    }
+
+    /// Rejects a bed if its sender has one in another area that it cannot replace, or is searching
+    /// for one as urgently.
+    fn check_other_areas(
+        &self,
+        context: &ApplyContext<'_>,
+        place: Place,
+        urgency: Triage,
+    ) -> Result<(), Rejection> {
+        let Some(area) = area_of(context, place) else { return Ok(()) };
+        let others = self.other_areas(context, area);
+        let is_emergency = self.books_emergency(context);
+
+        let kept = others
+            .bookings
+            .iter()
+            .filter(|(_, other)| !is_emergency || other.includes_care_of(area));
+        check_no_beds(kept.map(|(id, _)| *id).collect())?;
+
+        let pending = others.referrals.iter().find(|(_, referral)| {
+            let is_as_urgent = referral.urgency().is_some_and(|referred| referred <= urgency);
+            (referral.commitment.is_some() || is_as_urgent)
+                && !(is_emergency && referral.can_give_way_to(area))
+        });
+        pending.map_or(Ok(()), |&(referral, _)| Err(Rejection::ReferralPending { referral }))
+    }
+
+    /// Ends the sender's earlier beds and urgent searches in other areas than the emergency's bed
+    /// that was just booked as part of the group `first`.
+    pub(super) fn replace_other_areas(
+        &self,
+        context: &mut ApplyContext<'_>,
+        place: Place,
+        first: CommitmentId,
+    ) {
+        let Some(area) = area_of(context, place) else { return };
+        if !self.books_emergency(context) || self.allow_conflict.0 == Some(true) {
+            return;
+        }
+
+        let others = self.other_areas(context, area);
+        let referrals = others
+            .referrals
+            .iter()
+            .filter(|(_, referral)| referral.can_give_way_to(area) && !referral.is_planned_search())
+            .map(|(id, _)| *id)
+            .collect();
+        let bookings = others.bookings.iter().map(|(id, _)| *id).filter(|id| *id < first).collect();
+        context.end_replaced(referrals, bookings);
+    }
+
+    fn books_emergency(&self, context: &ApplyContext<'_>) -> bool {
+        self.terms == HoldOrBook::Book
+            && self.triage.is_some_and(|triage| context.state.is_emergency(triage))
+    }
+
+    fn other_areas<'a>(&self, context: &'a ApplyContext<'_>, area: BedArea) -> OtherAreas<'a> {
+        let state = &*context.state;
+        let Some(person) = self.person.filter(|_| state.level.supports(Feature::OneBed)) else {
+            return OtherAreas::default();
+        };
+
+        let person = state.people.person(person).map_or(person, |(current, _)| current);
+        let referrals = state.referrals.open_referrals_of(person).filter(|(_, referral)| {
+            referral.awaits_bed()
+                && state.is_alternative_to(referral, area)
+                && context.is_sender(Some(referral.author), referral.origin)
+        });
+        let bookings = state
+            .awaited_direct_beds(person, context.caller.facility.0)
+            .into_iter()
+            .filter(|(_, bed, other)| *other != area && context.is_sender(bed.author, bed.sender()))
+            .map(|(id, _, other)| (id, other));
+        OtherAreas { referrals: referrals.collect(), bookings: bookings.collect() }
     }
 
     /// Closes the sender's less urgent referrals that would go on to find a second bed like the
@@ -103,7 +187,8 @@ impl Hold {
 
 impl ApplyContext<'_> {
     /// Rejects a new referral if its sender has directly booked a bed that still awaits the patient
-    /// and meets the need. A bed at the referring facility is the one that the patient is leaving.
+    /// and meets the need, or one in another area that the referral cannot replace. A bed at the
+    /// referring facility is the one that the patient is leaving.
     pub(crate) fn check_no_direct_bed(&self, referral: &Referral) -> Result<(), Rejection> {
         let state = &*self.state;
         let Some(person) = referral.person else { return Ok(()) };
@@ -112,6 +197,12 @@ impl ApplyContext<'_> {
         }
 
         let origin = referral.origin.map(|id| state.surviving_facility(id));
+        let stays = |place| {
+            area_of(self, place).zip(referral.need.kind.area()).is_some_and(|(booked, needed)| {
+                state.is_alternative_to(referral, booked)
+                    && (!state.is_emergency_referral(referral) || booked.includes_care_of(needed))
+            })
+        };
         let serves = |id: &CommitmentId| {
             let Some(bed) = state.commitments.get(id.0) else { return false };
             let Place::Bed(ward) = bed.place else { return false };
@@ -120,14 +211,14 @@ impl ApplyContext<'_> {
                 && bed.referral().is_none()
                 && self.is_sender(bed.author, bed.sender())
                 && self.facility_of_service(ward) != origin
-                && state.ward_suits(ward, &referral.need)
+                && (state.ward_suits(ward, &referral.need) || stays(bed.place))
                 && state.bed_alert(*id).is_none()
         };
         check_no_beds(state.live_commitments_of_person(person).filter(serves).collect())
     }
 
     /// Rejects the confirmation of a held bed if its sender has since referred or booked the
-    /// patient for the same kind of bed. A hold stops neither, and a colleague may not know of it.
+    /// patient for a bed. A hold stops neither, and a colleague may not know of it.
     pub(super) fn check_not_superseded(&self, id: CommitmentId) -> Result<(), Rejection> {
         let state = &*self.state;
         let hold = state.find_commitment(id)?;
@@ -140,6 +231,7 @@ impl ApplyContext<'_> {
         let surviving = |id| state.surviving_facility(id);
         let sender = hold.sender().map(surviving);
         let class = ward.profile.kind.class();
+        let area = area_of(self, hold.place);
         let is_same_sender = |author: Option<Author>, origin: Option<FacilityId>| {
             author.is_some() && author == hold.author
                 || sender.is_some() && sender == origin.map(surviving)
@@ -147,19 +239,31 @@ impl ApplyContext<'_> {
         check_no_referral(self, person, |referral| {
             is_same_sender(Some(referral.author), referral.origin)
                 && referral.requested > hold.granted
-                && referral.need.kind.class() == class
+                && (referral.need.kind.class() == class
+                    || area.is_some_and(|area| state.is_alternative_to(referral, area)))
         })?;
 
+        let is_same_kind = |place| {
+            area_of(self, place)
+                .is_some_and(|other| Some(other) == area || state.level.supports(Feature::OneBed))
+        };
         let supersedes = |bed: &Commitment| {
             bed.status == Status::Booked
                 && bed.referral().is_none()
                 && is_same_sender(bed.author, bed.sender())
-                && state.service_of(bed.place).is_ok_and(|(_, it)| it.profile.kind.class() == class)
+                && is_same_kind(bed.place)
         };
         let later = state
             .live_commitments_of_person(person)
             .filter(|other| *other > id && state.commitments.get(other.0).is_some_and(supersedes));
         check_no_beds(later.collect())
+    }
+}
+
+fn area_of(context: &ApplyContext<'_>, place: Place) -> Option<BedArea> {
+    match context.state.service_of(place).ok()?.1.profile.kind {
+        ServiceKind::Bed(bed) => Some(bed.area),
+        ServiceKind::Outpatient(_) | ServiceKind::Teleconsultation(_) => None,
     }
 }
 

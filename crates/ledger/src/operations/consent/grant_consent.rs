@@ -35,19 +35,19 @@ impl GrantConsent {
         let (person, _) = context.state.people.person(self.person)?;
         context.check_on_behalf_matches(Some(person))?;
         context.validate_scope(&self.scope)?;
-        context
-            .grant_consent(Consent {
-                person,
-                scope: self.scope.clone(),
-                channel: self.channel,
-                witness: self.witness,
-                granted: context.moment,
-                revoked: Moment::ZERO,
-                attestation: context.build_attestation(self.evidence),
-                dispute: AddedField(None),
-                proxy: context.consent_proxy(),
-            })
-            .map(Done::Consent)
+        let consent = context.grant_consent(Consent {
+            person,
+            scope: self.scope.clone(),
+            channel: self.channel,
+            witness: self.witness,
+            granted: context.moment,
+            revoked: Moment::ZERO,
+            attestation: context.build_attestation(self.evidence),
+            dispute: AddedField(None),
+            proxy: context.consent_proxy(),
+        })?;
+        context.settle_ended_emergencies(person);
+        Ok(Done::Consent(consent))
     }
 }
 

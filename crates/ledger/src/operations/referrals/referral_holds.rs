@@ -91,10 +91,11 @@ impl ApplyContext<'_> {
             .or_else(|rejection| permit(Action::Hold, true).map_err(|_| rejection))
     }
 
-    /// Records an acceptance. If the referral is an emergency, the patient's other referrals give
-    /// up any place of the same kind.
+    /// Records an acceptance, and ends the beds that it replaces. If the referral is an emergency,
+    /// the patient's other referrals give up any place of the same kind.
     pub(crate) fn on_offer_accepted(&mut self, id: ReferralId, number: u32, booking: CommitmentId) {
         self.mark_accepted(id, number, booking);
+        self.end_beds_replaced_by(id);
         self.release_superseded_places(id);
         self.review_related_alerts(id);
     }

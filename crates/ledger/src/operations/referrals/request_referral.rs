@@ -39,7 +39,8 @@ pub struct RequestReferral {
     /// The summary for the receiving facility.
     #[level(InitialSummaries)]
     pub summary: AddedField<Arc<InitialSummary>>,
-    /// Whether the patient needs this bed as well as one that the sender booked directly.
+    /// Whether the patient needs this bed as well as one that the sender booked directly, or in
+    /// another area.
     #[level(DirectTransfers)]
     pub allow_conflict: AddedField<bool>,
 }
@@ -76,6 +77,9 @@ impl RequestReferral {
         let person = self.person.map(now);
         let mut referral = self.build_referral(author, context.moment);
         referral.person = person;
+        if context.state.level.supports(Feature::OneBed) {
+            referral.additional.0 = self.allow_conflict.0.filter(|is_allowed| *is_allowed);
+        }
         let offering = self.initial_offering.0.as_ref();
         let has_bed = offering.is_some_and(|offering| !offering.candidates.is_empty());
         if let Some(id) = context.state.repeated_referral(&referral, has_bed, context.moment) {
@@ -189,6 +193,7 @@ impl RequestReferral {
             acknowledgement: AddedField(None),
             member: AddedField(None),
             notes: AddedField(None),
+            additional: AddedField(None),
         }
     }
 }

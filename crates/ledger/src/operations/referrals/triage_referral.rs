@@ -20,7 +20,8 @@ use alloc::vec::Vec;
 /// If the urgency rises, open offers get the shorter answer time of the new level. If the referral
 /// becomes an emergency, it stops waiting for facilities to answer: a held place is booked, unless
 /// a nearer one is found. An incident's patient who has not departed also moves to a nearer bed.
-/// A routine referral that becomes urgent searches again, because its slot is days away.
+/// A routine referral that becomes urgent searches again, because its slot is days away. If the
+/// referral stops being an emergency before the patient leaves, its place needs another basis.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
 pub struct TriageReferral {
     /// The referral.
@@ -54,6 +55,8 @@ impl TriageReferral {
             && !context.state.yields_to_emergencies(&changed)
             && current.pending_booking().is_some()
             && stage < Stage::Departed;
+        let crosses_threshold = context.state.is_emergency_referral(current)
+            != context.state.is_emergency_referral(&changed);
         let was_routine = context.state.answer_working_days(current).is_some();
         let is_routine = context.state.answer_working_days(&changed).is_some();
         let triage = changed.triage;
@@ -67,6 +70,9 @@ impl TriageReferral {
             at,
             ReferralEvent::Triaged { triage, suggested },
         );
+        if crosses_threshold {
+            context.review_emergency_basis(self.referral);
+        }
         let raised_to = if stage == Stage::Offered && !is_routine { raised_to } else { None };
         match raised_to {
             Some(_) if was_routine => {

@@ -26,7 +26,7 @@ impl State {
     /// Returns another referral of the same patient that has a place of the same kind and so blocks
     /// this one. An emergency referral is blocked only by the place of another emergency referral,
     /// and only until that other referral is escalated. A bed must also suit the patient, and have
-    /// been chosen from where they are now.
+    /// been chosen from where they are now. No other referral is blocked by one that it replaces.
     pub fn blocking_referral(&self, id: ReferralId, referral: &Referral) -> Option<ReferralId> {
         let urgent = self.is_emergency_referral(referral);
         let serves = |other: &Referral| {
@@ -40,7 +40,9 @@ impl State {
                     && other.was_booked_in_emergency()
                     && serves(other)
         };
-        self.other_placed_referrals(id, referral).find(|(_, other)| blocks(other)).map(|(id, _)| id)
+        self.other_placed_referrals(id, referral)
+            .find(|&other| blocks(other.1) && (urgent || !self.replaces((id, referral), other)))
+            .map(|(id, _)| id)
     }
 
     /// Returns the patient's other referrals that have a place of the same kind, and where the

@@ -13,13 +13,14 @@ use core::cmp::Reverse;
 
 impl State {
     /// Returns the patient's other referrals for the same kind of place, where the patient has not
-    /// arrived yet, oldest first. An incident's referral is unrelated to any other, because its
-    /// patient may have been misidentified.
-    pub fn referrals_of_same_kind<'a>(
+    /// arrived yet, oldest first. One sender's beds are of the same kind, whatever their areas. An
+    /// incident's referral is unrelated to any other, because its patient may have been
+    /// misidentified.
+    pub fn referrals_of_same_kind<'a, 'b>(
         &'a self,
         id: ReferralId,
-        referral: &Referral,
-    ) -> impl Iterator<Item = (ReferralId, &'a Referral)> + use<'a> {
+        referral: &'b Referral,
+    ) -> impl Iterator<Item = (ReferralId, &'a Referral)> + use<'a, 'b> {
         let class = referral.need.kind.class();
         let patient = if referral.incident().is_some() { None } else { referral.person };
         let open = patient
@@ -27,7 +28,9 @@ impl State {
             .flat_map(|person| self.referrals.open_referrals_of(person))
             .filter(|(_, record)| record.incident().is_none());
         open.filter(move |(other, record)| {
-            *other != id && record.need.kind.class() == class && record.stage < Stage::Arrived
+            *other != id
+                && record.stage < Stage::Arrived
+                && (record.need.kind.class() == class || self.are_alternatives(referral, record))
         })
     }
 
@@ -109,7 +112,9 @@ impl State {
         let is_repeated = |first: &Referral| {
             let has_moved = first.need.near != request.need.near;
             if !first.stage.is_on_the_way() {
-                return first.stage == Stage::Searching && !has_moved;
+                return first.stage == Stage::Searching
+                    && !has_moved
+                    && !request.asks_less_than(first);
             }
             let may_be_too_far = has_moved || !first.was_booked_in_emergency();
             let is_outdated = first.is_overdue(now) || may_be_too_far && has_nearer_bed;
@@ -150,6 +155,7 @@ impl ApplyContext<'_> {
                 && state.is_bed_emergency(other)
                 && state.has_same_sender(new, other)
                 && other.commitment.is_none()
+                && !new.asks_less_than(other)
         });
         for other in replaced {
             self.close_referral(other, CloseReason::TakenElsewhere);

@@ -12,6 +12,7 @@ mod notes;
 pub(crate) mod offers;
 mod pathways;
 mod regulation;
+mod replacement;
 mod texts;
 pub(crate) mod transitions;
 mod watch;

@@ -28,13 +28,17 @@ fn red_patient_gets_no_second_bed_from_one_sender() {
 }
 
 #[test]
-fn author_can_repeat_only_an_emergency_booking() {
-    check(&format!(
-        "0 o1 level 11 => ok {SETUP}
-        1 d1 book OCIMB000035/icu person=1 triage=red => granted 0 at 0
-        2 d1 book OCIMB000035/icu person=1 => HasAnother
-        2 d1 book OCIMB000035/icu person=1 triage=red => granted 1 at 0"
-    ));
+fn author_can_repeat_an_emergency_booking_only_below_level_13() {
+    for (level, repeated) in [(11, "granted 1 at 0"), (12, "granted 1 at 0"), (13, "HasAnother")] {
+        for ward in ["OCIMB000035/icu", "OCIMB000011/icu"] {
+            check(&format!(
+                "0 o1 level {level} => ok {SETUP}
+                1 d1 book OCIMB000035/icu person=1 triage=red => granted 0 at 0
+                2 d1 book {ward} person=1 => HasAnother
+                2 d1 book {ward} person=1 triage=red => {repeated}"
+            ));
+        }
+    }
 }
 
 #[test]

@@ -1,7 +1,8 @@
 //! Emergency care: one policy rule enables it, and the caller must justify it.
 
-use crate::model::{CommitmentId, JustificationId, PersonId};
+use crate::model::{BasisKind, CommitmentId, JustificationId, PersonId, ReferralId, Status};
 use crate::tests::check;
+use alloc::format;
 use alloc::vec::Vec;
 use core::num::NonZeroU128;
 
@@ -173,4 +174,45 @@ fn return_after_an_emergency_needs_another_basis() {
         6 f2 return 0 0-0 => referral 0 Returned round 2 by 1
     ";
     check(&[SETUP, table].concat());
+}
+
+#[test]
+fn lowered_referral_needs_another_basis_until_its_patient_leaves() {
+    const LOWER: &str = "3 d1 triage 0 triage=green => referral 0 Accepted round 3 by 0";
+    let (emergency, consent) = (Some(BasisKind::Emergency), Some(BasisKind::Consent));
+    for (level, steps, expected) in [
+        (13, format!("{LOWER}\n4 f1 arrive 0 => AwaitingDecision"), None),
+        (13, format!("{LOWER}\n4 d1 transfer 0 OCIMB000011/icu => NeedsPermission"), None),
+        (13, format!("{LOWER}\n4 c1 grant 1 => consent 0"), consent),
+        (13, format!("2 c1 grant 1 => consent 0\n{LOWER}"), consent),
+        (12, LOWER.into(), emergency),
+        (13, LOWER.replace("green", "orange"), emergency),
+        (
+            13,
+            format!("{LOWER}\n4 d1 triage 0 triage=red => referral 0 Accepted round 4 by 0"),
+            emergency,
+        ),
+        (
+            13,
+            format!(
+                "2 d1 advance 0 departed expected=900 => referral 0 Departed round 2 by 0\n{}",
+                LOWER.replace("Accepted", "Departed")
+            ),
+            emergency,
+        ),
+    ] {
+        let script = check(&format!(
+            "0 o1 level {level} => ok {SETUP}
+            0 o1 policy emergency:hold+book+receive:booking consent:all:all replaces=1 => policy 2
+            1 d1 refer icu person=1 triage=red => referral 0 Searching round 0
+            1 - notify 0 OCIMB000011/icu => referral 0 Accepted round 2 by 0
+            {steps}"
+        ));
+
+        let bed = script.ledger.commitment(CommitmentId(0)).unwrap();
+        let offer = script.ledger.referral(ReferralId(0)).unwrap().acceptance().unwrap();
+        assert_eq!(bed.status, Status::Booked, "{steps}");
+        assert_eq!(bed.effective_basis().map(|basis| basis.kind), expected, "{steps}");
+        assert_eq!(offer.basis.0.map(|basis| basis.kind), expected, "{steps}");
+    }
 }

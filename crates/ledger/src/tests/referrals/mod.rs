@@ -14,6 +14,7 @@ pub(crate) mod offers;
 pub(crate) mod queue;
 pub(crate) mod referral_property;
 mod reopening;
+mod replacement;
 mod routine;
 mod suspensions;
 pub(crate) mod urgency;

@@ -181,6 +181,12 @@ impl Patient {
         self.suitability(ward, level, core::iter::empty()).is_some()
     }
 
+    /// Whether a ward can take the patient back after a discharge, whatever care they needed.
+    #[must_use]
+    pub fn can_return_to(&self, ward: BedType) -> bool {
+        self.age_fit(ward).is_some() && (ward.area != Labour || self.pregnancy != Pregnancy::None)
+    }
+
     /// Like [`Self::suitability`], but ignores the rest of the hospital.
     #[must_use]
     pub fn ward_alone(&self, ward: BedType) -> Option<Suitability> {
