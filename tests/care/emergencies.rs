@@ -213,7 +213,10 @@ async fn stroke_that_turns_out_to_be_haemorrhagic_moves_to_neurosurgery() {
     assert_eq!(read(&world.operator, &first).ok()["referral"]["stage"], "REFERRAL_STAGE_CLOSED");
 
     search_at_desk(&mut user, &case, "UCI EVC hemorrágico 66 años rojo +código-cerebro", false);
-    user.assert_shows("Conserva también la cama");
+    user.assert_shows("Pierde su cama actual");
+    let third = send_as_recommended(&world, &mut user);
+    assert_eq!(third["stage"], "REFERRAL_STAGE_ACCEPTED", "{third}");
+    assert_eq!(read(&world.operator, &second).ok()["referral"]["stage"], "REFERRAL_STAGE_CLOSED");
 }
 
 #[tokio::test]

@@ -9759,6 +9759,10 @@ pub struct Referral {
     pub coordination: ::core::option::Option<Coordination>,
     #[prost(message, optional, tag = "90")]
     pub reopen_deadline_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "130")]
+    pub consent_due_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(string, repeated, tag = "131")]
+    pub return_wards: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct WardAcknowledgement {
@@ -26278,6 +26282,8 @@ pub struct ReferralChangeResponse {
     pub in_the_way: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
     #[prost(bool, tag = "9")]
     pub repeated: bool,
+    #[prost(enumeration = "Triage", tag = "130")]
+    pub triage: i32,
     #[prost(string, tag = "10")]
     pub own_ward: ::prost::alloc::string::String,
     #[prost(enumeration = "BedAlert", tag = "11")]

@@ -6,9 +6,9 @@ use crate::convert::{
 use crate::{names, time, v1};
 use ledger::View;
 use ledger::model::{
-    CloseReason, CommitmentId, Decision, FacilityId, Feature, Moment, Offer, OfferAnswer,
-    OfferKind, Place, RankedCandidate, Referral, ReferralId, ServiceClass, ServiceId, Stage,
-    Status, Triage,
+    BasisKind, CloseReason, CommitmentId, Decision, FacilityId, Feature, Moment, Offer,
+    OfferAnswer, OfferKind, Place, RankedCandidate, Referral, ReferralId, ServiceClass, ServiceId,
+    Stage, Status, Triage,
 };
 
 /// Converts a referral with the details that depend neither on the caller nor on a search.
@@ -110,6 +110,7 @@ pub fn summary_message(view: &View, id: ReferralId, referral: &Referral) -> v1::
         routine: referral.is_routine(),
         question_open: view.has_open_question(referral),
         reopen_deadline_time: reopen_deadline(view, referral),
+        consent_due_time: consent_due(view, referral).and_then(to_timestamp),
         replying_facility: facility(view.replying_facility(referral)),
         expected_time: to_timestamp(referral.expected_arrival),
         announced_time: to_timestamp(referral.announced_arrival),
@@ -126,6 +127,12 @@ pub fn summary_message(view: &View, id: ReferralId, referral: &Referral) -> v1::
             .flatten(),
         ..Default::default()
     }
+}
+
+fn consent_due(view: &View, referral: &Referral) -> Option<Moment> {
+    let booking = view.commitment(referral.pending_booking()?)?;
+    booking.basis().filter(|basis| basis.kind == BasisKind::Emergency)?;
+    booking.extras().decision_deadline
 }
 
 fn reopen_deadline(view: &View, referral: &Referral) -> Option<prost_types::Timestamp> {

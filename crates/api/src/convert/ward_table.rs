@@ -1,10 +1,12 @@
-//! Applies the table of wards to messages, for the pages that list wards.
+//! Applies the table of wards to messages, for the services and pages that list wards.
 
-use super::need::{class_in_area, has_cots, lacks_age, read};
+use super::need::{class_in_area, has_cots, read};
 use super::service;
 use crate::limits::PREGNANCY_YEARS_MIN;
 use crate::v1;
-use ledger::model::{BedArea, BedType, Moment, Patient, Pregnancy, ServiceKind, WardFit};
+use ledger::model::{
+    AgeClass, BedType, Intake, Moment, Need, Patient, Pregnancy, ServiceKind, Sex, WardFit,
+};
 
 fn bed_type(kind: Option<v1::ServiceKind>) -> Option<BedType> {
     match service::kind("kind", kind.as_ref()).ok()? {
@@ -35,25 +37,29 @@ pub fn area_excludes(area: v1::BedArea, patient: &v1::CaseSummary) -> bool {
     has_cots(area) && patient.age_years.is_some_and(|years| years > 0)
 }
 
-/// Returns whether a ward cannot take back a referral's patient, whatever care they need now.
-/// `age_years` is from the case summary, and overrides the need's age class.
+/// Returns whether a ward can take back a referral's patient, whatever care they need now. The
+/// age and sex that are `known` override those of the need.
 #[must_use]
-pub fn ward_excludes_return(
-    need: &v1::Need,
-    kind: Option<v1::ServiceKind>,
-    age_years: Option<u32>,
-) -> bool {
-    let (Some(ward), Some(patient)) = (bed_type(kind), describe_patient(need, false)) else {
-        return false;
-    };
-    if ward.area == BedArea::Labour {
-        return patient.pregnancy == Pregnancy::None;
+pub fn admits_return(need: &Need, known: &v1::CaseSummary, ward: BedType, intake: Intake) -> bool {
+    let mut patient = need.patient(false).unwrap_or(Patient {
+        age: AgeClass::Adult,
+        pregnancy: Pregnancy::None,
+        care: ward.area,
+        ventilator: false,
+        isolation: false,
+        level: need.level,
+        is_emergency: false,
+    });
+    if let Some(years) = known.age_years {
+        patient.age = class_in_area(patient.age == AgeClass::Newborn, years);
     }
 
-    match age_years {
-        Some(_) => bed_excludes_age(ward, age_years),
-        None => !lacks_age(need) && !patient.age.is_admitted_to(ward),
-    }
+    let sex = match known.sex() {
+        v1::Sex::Female => Sex::Female,
+        v1::Sex::Male => Sex::Male,
+        _ => need.sex,
+    };
+    patient.can_return_to(ward) && (sex == Sex::Any || [Sex::Any, sex].contains(&intake.sex))
 }
 
 /// Returns whether `referred` says all that `searched` says about the patient's age, pregnancy and
@@ -98,25 +104,47 @@ mod tests {
     use super::*;
     use v1::BedArea::{General, Intensive, Labour, NeonatalIntensive, Newborn};
 
-    fn ward(area: v1::BedArea) -> v1::ServiceKind {
+    fn bed(area: v1::BedArea) -> BedType {
         let bed = v1::BedType { area: area.into(), ..Default::default() };
-        v1::ServiceKind { kind: Some(v1::service_kind::Kind::Bed(bed)) }
+        bed_type(Some(v1::ServiceKind { kind: Some(v1::service_kind::Kind::Bed(bed)) })).unwrap()
+    }
+
+    fn need_for(area: v1::BedArea) -> Need {
+        let bed = v1::BedNeed { area: area.into(), ..Default::default() };
+        let need = v1::Need { kind: Some(v1::need::Kind::Bed(bed)), ..Default::default() };
+        read(&need, Moment::ZERO).unwrap()
     }
 
     #[test]
     fn patient_returns_only_to_a_ward_that_admits_them() {
-        for (referred, years, expected) in [
-            (Intensive, Some(60), &[General][..]),
+        for (referred, age_years, expected) in [
+            (Intensive, Some(61), &[General][..]),
+            (Intensive, None, &[General]),
+            (Intensive, Some(0), &[General]),
             (Labour, Some(25), &[General, Labour]),
             (NeonatalIntensive, None, &[General, Newborn]),
+            (NeonatalIntensive, Some(0), &[General, Newborn]),
+            (NeonatalIntensive, Some(1), &[General]),
         ] {
-            let bed = v1::BedNeed { area: referred.into(), ..Default::default() };
-            let need = v1::Need { kind: Some(v1::need::Kind::Bed(bed)), ..Default::default() };
+            let known = v1::CaseSummary { age_years, ..Default::default() };
 
             let mut areas = vec![General, Labour, Newborn];
-            areas.retain(|area| !ward_excludes_return(&need, Some(ward(*area)), years));
+            areas.retain(|area| {
+                admits_return(&need_for(referred), &known, bed(*area), Intake::default())
+            });
 
-            assert_eq!(areas, expected, "{referred:?}");
+            assert_eq!(areas, expected, "{referred:?} {age_years:?}");
+        }
+    }
+
+    #[test]
+    fn single_sex_ward_takes_back_nobody_of_the_other_sex() {
+        use v1::Sex::{Female, Male, Unspecified};
+        let women = Intake { sex: Sex::Female, ..Intake::default() };
+
+        for (sex, expected) in [(Female, true), (Male, false), (Unspecified, true)] {
+            let known = v1::CaseSummary { sex: sex.into(), ..Default::default() };
+            assert_eq!(admits_return(&need_for(General), &known, bed(General), women), expected);
         }
     }
 

@@ -106,6 +106,7 @@ api-not-exist = matches no closure or extra session; specify the days, hours and
 api-agreed-time-needs-bed = applies only to a bed that staff take; omit it
 api-agreed-time-range = must be in the past, at most { $days } days ago; check the date and the time zone
 api-ward-excludes-age = does not admit a patient of this age: adult wards admit patients from age { $min }, paediatric wards those under { $adult }, and cots only newborns; choose another ward or correct the age, or give agreed_time if the ward has accepted the patient
+api-ward-excludes-return = is not suitable for this patient: the ward is for another age or sex, or for births; choose another ward, or correct the age and sex in the case summary
 api-arrive-time-range = must be between the time at which the bed was booked or agreed and now; check the date and the time zone, or omit it
 # Follows the name of the invalid field.
 api-only-teleconsultation = is only for teleconsultation services; leave it out

@@ -3,6 +3,7 @@
 notice-no-results = no results
 notice-no-triage-rule-applied = no triage rule matched, which does not rule out an emergency: staff decide the triage level
 notice-referral-repeated = The patient already had this referral, so no other was created. To change the ward: cupo referral redirect { $id } --ward PLACE
+notice-referral-triage-kept = A repeated request never lowers the triage level, so the referral keeps its own. To lower it: cupo referral triage { $id } --triage COLOUR
 notice-referral-unacknowledged = The ward has not acknowledged the patient yet. If it stays silent, telephone it and record the call: cupo referral acknowledge { $id } --by-telephone
 notice-referral-needs-no-acknowledgement = referral { $id } needs no acknowledgement: only an emergency patient on the way to a bed does
 notice-referral-own-ward = The referring facility has a suitable free bed. To use it: cupo referral redirect { $id } --ward { $ward }

@@ -41,7 +41,6 @@ web-decision-time-bar = { $travel } min of travel, { $wait } min of waiting on a
 web-decision-own-ward = The referring facility can take the patient in { $ward }.
 web-decision-own-ward-with = The referring facility can take the patient in { $ward }, and has { $capabilities }. Decide with the doctor whether a transfer is needed.
 web-decision-own-can-treat = Your facility can start the care as soon or sooner
-web-decision-second-bed = Also keeps the bed of referral { $id }: withdraw it if it is no longer needed
 web-decision-onset-unclear = The reason mentions a time that this search did not use. Enter it, because it can change the treatment and the hospital.
 web-decision-stabilise-here = Stabilise the patient at your facility
 web-decision-keeps-searching = No other bed has all that the patient needs at the moment. Once you refer them, the system keeps searching for one.

@@ -74,6 +74,7 @@ api-not-exist = no coincide con ningún cierre ni sesión extra; indica días, h
 api-agreed-time-needs-bed = solo aplica a una cama que reserva el personal; omítelo
 api-agreed-time-range = debe ser una hora pasada, de hace { $days } días como máximo; revisa la fecha y la zona horaria
 api-ward-excludes-age = no recibe pacientes de esta edad: los servicios de adultos admiten desde los { $min } años; los pediátricos, a menores de { $adult }, y los cuneros, solo a recién nacidos; elige otro servicio o corrige la edad, o indica agreed_time si el servicio ya aceptó al paciente
+api-ward-excludes-return = no es adecuado para este paciente: el servicio es para otra edad u otro sexo, o para partos; elige otro servicio o corrige la edad y el sexo en el resumen del caso
 api-arrive-time-range = debe estar entre la hora en que se reservó o acordó la cama y la hora actual; revisa la fecha y la zona horaria, u omítela
 api-only-teleconsultation = es solo para servicios de teleconsulta; omítelo
 api-shifts-overlap = tiene turnos de las { $one } y las { $other } que se traslapan el { $date }; sepáralos, usa uno solo con más cupo o indica una matrícula distinta en cada uno (requiere el nivel de funciones 9)

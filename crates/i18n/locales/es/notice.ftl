@@ -3,6 +3,7 @@
 notice-no-results = no hay resultados
 notice-no-triage-rule-applied = no se cumplió ninguna regla de triage, lo que no descarta una urgencia: el nivel de triage lo decide el personal
 notice-referral-repeated = El paciente ya tenía esta referencia, así que no se creó otra. Para cambiar de servicio: cupo referral redirect { $id } --ward PLACE
+notice-referral-triage-kept = Repetir la solicitud no baja el nivel de triage, así que la referencia conserva el suyo. Para bajarlo: cupo referral triage { $id } --triage COLOUR
 notice-referral-unacknowledged = El servicio aún no confirma de enterado. Si no responde, llámale y registra la llamada: cupo referral acknowledge { $id } --by-telephone
 notice-referral-needs-no-acknowledgement = la referencia { $id } no requiere acuse: solo lo requiere un paciente urgente en camino a una cama
 notice-referral-own-ward = La unidad que refiere tiene una cama libre adecuada. Para usarla: cupo referral redirect { $id } --ward { $ward }

@@ -41,7 +41,6 @@ web-decision-time-bar = { $travel } min de traslado, { $wait } min de espera al 
 web-decision-own-ward = La unidad que refiere puede recibir al paciente en { $ward }.
 web-decision-own-ward-with = La unidad que refiere puede recibir al paciente en { $ward } y cuenta con { $capabilities }. Decide con el médico si hace falta el traslado.
 web-decision-own-can-treat = Tu unidad puede iniciar la atención igual de pronto o antes
-web-decision-second-bed = Conserva también la cama de la referencia { $id }: retírala si ya no hace falta
 web-decision-onset-unclear = El motivo menciona un tiempo que esta búsqueda no tomó en cuenta. Anótalo, porque puede cambiar el tratamiento y el hospital.
 web-decision-stabilise-here = Estabiliza al paciente en tu unidad
 web-decision-keeps-searching = Por ahora no hay otra cama con todo lo que necesita. Al referirlo, el sistema la sigue buscando.

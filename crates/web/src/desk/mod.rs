@@ -11,6 +11,7 @@ mod destination;
 mod details;
 mod duplicates;
 mod editor;
+mod ended_emergency;
 mod multi_booking;
 mod need;
 mod onset;
@@ -73,6 +74,7 @@ routes! {
     POST "cancel" => booking::cancel;
     GET "referral" => transfer::page;
     POST "referral" => transfer::change;
+    POST "ended-emergency" => ended_emergency::answer;
     POST "telephoned" => ward_call::record;
     POST "recovery" => crate::components::recovery::settle;
     GET "representatives" => representatives::page;
@@ -102,7 +104,7 @@ pub fn enter_case(context: &mut RequestContext<'_>) -> bool {
     };
     context.present_patient = person.into();
     let pages = "booking answer code confirm release cancel modality hours move referral \
-        telephoned live referral-triage attachment";
+        telephoned live ended-emergency referral-triage attachment";
     pages.split(' ').any(|page| page == context.page)
 }
 

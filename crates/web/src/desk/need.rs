@@ -25,8 +25,8 @@ pub struct CaseWithNeed {
     pub rule: Option<v1::PathwayRule>,
     /// The case's referral for the same pathway, until the patient arrives.
     pub referral: Option<Box<v1::Referral>>,
-    /// The ID of the case's referral, if it has a bed that a request for this need would not free.
-    pub kept_referral: Option<u64>,
+    /// The ward whose bed a bed for this need would replace.
+    pub replaced_ward: Option<String>,
 }
 
 impl CaseWithNeed {
@@ -60,7 +60,9 @@ impl CaseWithNeed {
             case: case.clone(),
             rule: api::convert::pathway::adapted_rule(known.rules(), &need),
             referral: known.referral.clone().filter(|_| known.pathway() == Some(need.pathway)),
-            kept_referral: known.referral_for_other_area(typed.bed.area),
+            replaced_ward: known
+                .awaiting_ward()
+                .filter(|_| matches!(need.kind, Some(v1::need::Kind::Bed(_)))),
             need,
             triage: typed.triage,
             is_emergency: api::convert::policy::is_emergency(known.policy.as_ref(), typed.triage),
@@ -146,12 +148,10 @@ impl PatientFacts {
         Some(pending?.need.as_ref()?.pathway)
     }
 
-    /// Returns the referral's ID, if a bed awaits the patient for another area than `area`.
-    fn referral_for_other_area(&self, area: i32) -> Option<u64> {
+    /// Returns the ward where a bed awaits the patient, until they arrive.
+    fn awaiting_ward(&self) -> Option<String> {
         let item = self.referral.as_ref().filter(|it| it.stage() < v1::ReferralStage::Arrived)?;
-        let Some(v1::need::Kind::Bed(bed)) = item.need.as_ref()?.kind else { return None };
-        let has_bed = referral::accepted_offer(item).is_some();
-        (has_bed && ![0, bed.area].contains(&area)).then_some(item.id)
+        Some(referral::accepted_offer(item)?.service.clone())
     }
 
     /// Returns the age and sex in the details or else, for a bed or a referral, those in the CURP.

@@ -205,6 +205,7 @@ async fn create_referral(
     if created.repeated {
         query =
             query.with("kept", 1).with("chosen", ward).with("tier", context.fields.text("tier"));
+        query = query.with("sent", case_need.triage);
     } else if created.preferred_ward_refused || is_worse {
         query = query.with(if tier == 0 { "missed" } else { "outdated" }, 1);
     }

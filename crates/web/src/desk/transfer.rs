@@ -1,6 +1,8 @@
 //! A referral's page at the desk: the sender's alerts, next task and other actions.
 
-use super::{destination, pathways, patient, referral, summary, ward_call, worklists};
+use super::{
+    destination, ended_emergency, pathways, patient, referral, summary, ward_call, worklists,
+};
 use crate::components::page::Page;
 use crate::components::{booking, datetime, layout};
 use crate::referrals::next_step::Task;
@@ -19,6 +21,7 @@ use api::v1::{self, BedAlert, ReferralStage as Stage, Triage};
 use i18n::t;
 use input::values::need::ParsedNeed;
 use maud::{Html, html};
+use output::tables::labels;
 use serde::Deserialize;
 
 /// The choices offered for the patient's remaining travel time, in minutes.
@@ -35,6 +38,8 @@ struct Query {
     missed: Flag,
     outdated: Flag,
     kept: Flag,
+    /// The triage level with which the clerk repeated the referral.
+    sent: Option<i32>,
 }
 
 /// Renders a referral, or one of its forms.
@@ -133,7 +138,9 @@ fn sender_parts(context: &RequestContext<'_>, view: &ReferralView, alerts: Html)
     PortalParts {
         alerts: html! { (alerts) (ui::optional(ward_call::offline_notice(context, view))) },
         needs_decision: item.alternative.is_some(),
-        task: urgent_call.or_else(|| next_task(context, view)),
+        task: urgent_call
+            .or_else(|| ended_emergency::task(context, view))
+            .or_else(|| next_task(context, view)),
         exit: ui::optional(view.is_due().then_some(exit)),
         remarks,
         cards: status::other_hospitals(context, view),
@@ -168,6 +175,7 @@ fn render_alerts(
         @if query.missed.is_set() { (Notice::error(t!(context, "web-desk-chosen-bed-taken"))) }
         @if query.outdated.is_set() { (Notice::error(t!(context, "pathway-choice-outdated"))) }
         @if query.kept.is_set() { (Notice::warning(t!(context, "web-desk-bed-kept"))) }
+        (ui::optional(query.sent.and_then(|level| kept_triage_notice(context, item, level))))
         (summary::send_failure_alert(context))
         (closing::render_undone(context))
         (closing::render_reopen(context, item.close_reason, item.reopen_deadline_time, "referral",
@@ -185,6 +193,23 @@ fn render_alerts(
             (Notice::error(t!(context, "web-desk-age-mismatch")))
         }
     }
+}
+
+/// Says that repeating the referral did not lower it to the level `sent`, and offers to do that.
+fn kept_triage_notice(
+    context: &RequestContext<'_>,
+    item: &v1::Referral,
+    sent: i32,
+) -> Option<Notice> {
+    if sent <= item.triage || item.stage() >= Stage::Arrived {
+        return None;
+    }
+
+    let level = context.cell_text(labels::triage(sent));
+    let lower = Button::submit(t!(context, "web-desk-lower-triage-to", level))
+        .post("referral", with("id", item.id).with("triage", sent));
+    let level = context.cell_text(labels::triage(item.triage));
+    Some(Notice::warning(t!(context, "web-desk-triage-kept", level)).action(lower))
 }
 
 /// Whether an alert questions the destination, so that leaving is not the obvious next step.

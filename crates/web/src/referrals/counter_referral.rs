@@ -1,17 +1,16 @@
 //! Returns a discharged patient to their own facility: to an appointment, to a bed, or to neither.
 
 use super::page::ReferralView;
-use crate::components::{booking, consent, datetime, hours, layout, places};
+use super::receiver_consent;
+use crate::components::{booking, datetime, hours, layout};
 use crate::limits::{DAYS_SHOWN, SLOTS_FETCHED};
-use crate::request::calls::{reference_by_id, single_candidate};
+use crate::request::calls::single_candidate;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::with;
 use crate::translation::capitalize;
-use crate::ui::{self, Button, Card, Facts, Field, Item, Notice};
+use crate::ui::{self, Button, Card, Facts, Item, Notice};
 use api::convert::consent_term;
-use api::convert::ward_table::ward_excludes_return;
-use api::names::NameField;
 use api::time::timestamp;
 use api::v1::ErrorReason::{NeedsPermission, PermissionTooShort};
 use api::v1::{self, Quota, ReturnReason};
@@ -48,9 +47,6 @@ struct Choice {
     reason: Option<i32>,
     /// The end of the consent that the patient has just given, in seconds.
     until: Option<u64>,
-    /// The code on the patient's credential.
-    #[serde(default)]
-    code: String,
 }
 
 /// Renders the origin's services or, for a `service`, its days or the times of its `day`.
@@ -110,11 +106,7 @@ fn render_services(
         }
     }
 
-    let age_years = view.patients.age_years(&view.item.name);
-    let need = view.item.need.as_ref();
-    wards.retain(|ward| {
-        ward.available > 0 && need.is_none_or(|it| !ward_excludes_return(it, ward.kind, age_years))
-    });
+    wards.retain(|ward| ward.available > 0 && view.item.return_wards.contains(&ward.name));
     let beds = wards.iter().map(|ward| {
         let name = context.service_label(origin, &ward.name);
         (&ward.name, t!(context, "web-referral-book-bed", name))
@@ -183,7 +175,9 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
         None => (Vec::new(), choice.reason.ok_or(PageError::NotFound)?),
     };
     if let Some(until) = choice.until {
-        match Box::pin(grant_consent(context, until, choice.code.trim())).await {
+        let item = super::fetch_referral(context).await?;
+        let until = Moment::from_seconds(until);
+        match Box::pin(receiver_consent::grant(context, &item, &item.origin, until)).await {
             Ok(()) => {}
             Err(failure) if failure.is_outage() => return Err(failure),
             Err(failure) => return ask_consent(context, &choice, Some(failure)).await,
@@ -219,15 +213,11 @@ async fn ask_consent(
         None => Some(context.now),
     };
     let until = consent_term::after_visit(visit.ok_or(PageError::NotFound)?);
-    let day = context.format_day(zone.to_local(until).date);
-    let institutions = places::institution_label(&origin.institution);
 
     let id = context.fields.only(&["id"]);
     let content = html! {
         (ui::optional(failure.map(|it| Notice::error(it.message(context)))))
-        p.b { (t!(context, "web-consent-place-belongs", institutions, day)) }
-        (Field::text("code", t!(context, "web-desk-credential-code"))
-            .hint(t!(context, "web-referral-return-consent-evidence")))
+        (receiver_consent::question(context, origin, until))
         (ui::action_bar(html! {
             (Button::submit(t!(context, "web-consent-patient-consents")).main())
             (Button::link(t!(context, "web-consent-patient-declines"), id.to_url(PAGE)))
@@ -236,32 +226,4 @@ async fn ask_consent(
     let fields = context.fields.only(&["id", "place", "day"]).with("until", until.seconds());
     let title = t!(context, "web-consent-ask-patient");
     view.form_page(context, title, Card::new(title).body(ui::form(PAGE, fields, content)))
-}
-
-async fn grant_consent(
-    context: &RequestContext<'_>,
-    until: u64,
-    credential_code: &str,
-) -> Result<(), PageError> {
-    let item = super::fetch_referral(context).await?;
-    let origin = context.facility(&item.origin).await?;
-    let scope = v1::Scope {
-        purposes: vec![v1::Purpose::Booking.into()],
-        institution_codes: vec![origin.institution.code().to_owned()],
-        from_time: None,
-        until_time: timestamp(Moment::from_seconds(until)),
-    };
-
-    context.mark_present(&item.person);
-    rpc!(
-        context,
-        Consents.grant_consent(GrantConsentRequest {
-            person: reference_by_id(&item.person),
-            scope: Some(scope),
-            given: consent::consent_statement(context),
-            credential_code: credential_code.to_owned(),
-            request_id: context.request_id(1)?,
-        })
-    )?;
-    Ok(())
 }

@@ -10,6 +10,7 @@ pub mod next_step;
 mod note_form;
 mod notes;
 pub mod page;
+pub mod receiver_consent;
 pub mod status;
 pub mod ward_fit;
 pub mod worklist;

@@ -124,7 +124,12 @@ pub fn facts(context: &RequestContext<'_>, view: &ReferralView, reader: &str) ->
     let treatment = item.treatment.as_ref().map(|it| pathway::treatment_label(context, it));
     let place = html! { (place) @if let Some(treatment) = treatment { p { (treatment) } } };
     facts = facts.with(t!(context, "web-referral-place"), place);
-    booking::with_basis(context, facts, offer.and_then(|offer| offer.basis))
+    booking::with_basis(
+        context,
+        facts,
+        offer.and_then(|offer| offer.basis),
+        item.consent_due_time.is_some(),
+    )
 }
 
 /// Renders the other hospitals: those that were asked, and the nearest that can stabilise.

@@ -1,6 +1,6 @@
 //! A referral desk's cases and worklists.
 
-use crate::support::{NEIGHBOUR, OWN, User, World};
+use crate::support::{FOREIGN, NEIGHBOUR, OWN, User, World};
 use ledger::model::Role;
 use serde_json::json;
 
@@ -23,6 +23,48 @@ fn desk_sends_an_emergency_and_closes_it() {
     desk.open("/web/desk/").click_in("list-pending", &format!("Referencia {id}"));
     desk.click("Cerrar la referencia").click("Fue a otra parte").shows("Cerrada");
     desk.open("/web/desk/").shows("Por trasladar o en camino 0");
+}
+
+#[test]
+fn repeat_with_a_lower_triage_says_so_and_offers_to_lower_it() {
+    let world = World::start();
+    let mut desk = world.staff(Role::Desk, OWN);
+    let id = send_emergency(&mut desk);
+
+    desk.click("Cambiar de hospital");
+    desk.enter("need", "cama hombre 45 años naranja").click("Sí, enviar");
+    desk.shows("El triage sigue en rojo").click("Bajarlo a naranja").hides("El triage sigue");
+    assert_eq!(world.referral(&id)["urgency"], "TRIAGE_ORANGE");
+}
+
+#[test]
+fn lowered_emergency_asks_for_consent_to_another_institution() {
+    for is_given in [true, false] {
+        let world = World::start();
+        let full = json!({ "free": 0, "occupied": 10 });
+        let name = format!("facilities/{NEIGHBOUR}/services/general");
+        world.post("capacities:report", &json!({ "counts": [{ "name": name, "beds": full }] }));
+        let patient = world.add_patient('B', "Luis Muestra Vega");
+        let mut desk = world.staff(Role::Desk, OWN);
+        desk.enter("card", &patient.curp).enter("need", "cama hombre 67 años rojo");
+        let id = desk.click_in("recommendation", "Enviar aquí").shows("como urgencia").query("id");
+        let bed = world.referral(&id)["commitment"].clone();
+        let mut ward = world.staff(Role::Facility, FOREIGN);
+        ward.shows("Luis Muestra Vega");
+
+        desk.click("Asignar el nivel de triage").click("Verde");
+        desk.hides("como urgencia").shows("Falta que el paciente dé su consentimiento");
+        ward.open("").hides("Luis Muestra Vega");
+
+        if is_given {
+            desk.click("El paciente acepta").shows("El paciente dio su consentimiento");
+            ward.open("").shows("Luis Muestra Vega").click("Llegó");
+            assert_eq!(world.referral(&id)["stage"], "REFERRAL_STAGE_ARRIVED");
+        } else {
+            desk.click("El paciente no acepta").hides("Ya no es una urgencia");
+            assert_ne!(world.referral(&id)["commitment"], bed);
+        }
+    }
 }
 
 #[test]

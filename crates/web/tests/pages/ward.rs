@@ -107,6 +107,36 @@ fn return_to_another_institution_asks_for_consent() {
 }
 
 #[test]
+fn adult_cannot_return_to_a_cot() {
+    let world = World::start();
+    let cots = format!("facilities/{OWN}/services/cots");
+    let bed = json!({ "area": "BED_AREA_NEWBORN", "ageGroup": "AGE_GROUP_PAEDIATRIC" });
+    let service = json!({ "code": "cots", "kind": { "bed": bed }, "beds": 4, "confirmed": true });
+    world.post(&format!("facilities/{OWN}/services"), &json!({ "service": service }));
+    world
+        .post("capacities:report", &json!({ "counts": [{ "name": cots, "beds": { "free": 4 } }] }));
+    let id = send_emergency(&mut world.staff(Role::Desk, OWN));
+
+    let mut ward = world.staff(Role::Facility, NEIGHBOUR);
+    ward.click("Llegó").open("patients").click("Registrar egreso").click("Egresó");
+    let suitable = json!([format!("facilities/{OWN}/services/{WARD}")]);
+    assert_eq!(world.referral(&id)["returnWards"], suitable);
+    let assert_rejected = |path: String| {
+        let body = json!({ "candidates": [{ "name": cots }] });
+        let response = world.request("POST", Role::Operator, &path, Some(&body));
+        assert_eq!(response.status(), 400, "{}", response.body());
+        assert!(response.body().contains("another age"), "{}", response.body());
+    };
+    assert_rejected(format!("referrals/{id}:return"));
+
+    ward.open(&format!("referral-return?id={id}"));
+    assert_eq!(ward.text().matches("Reservar cama").count(), 1, "{}", ward.text());
+    ward.click("Reservar cama").shows("Regresa a");
+    let booking = world.referral(&id)["commitment"].take();
+    assert_rejected(format!("{}:transfer", booking.as_str().expect("a booking")));
+}
+
+#[test]
 fn invalid_bed_count_changes_nothing() {
     let world = World::start();
     let mut ward = world.staff(Role::Facility, OWN);

@@ -360,6 +360,8 @@ async fn print_change(
     requested: Option<v1::CreateReferralRequest>,
     response: &v1::ReferralChangeResponse,
 ) -> Result<Exit, CommandError> {
+    let is_triage_kept =
+        response.repeated && requested.as_ref().is_some_and(|it| it.triage > response.triage);
     let hints = find::referral_hints(context, requested, response).await;
     let row = tables::referral_change(response, hints.as_ref(), context.language);
     context.print_record(&tables::REFERRAL_CHANGE, &row)?;
@@ -378,6 +380,9 @@ async fn print_change(
     find::print_plan(context, response.plan.as_ref());
     acknowledge::print_reminder(context, response);
     redirect::print_options(context, response);
+    if is_triage_kept {
+        context.print_notice(t!("notice-referral-triage-kept", id = response.id));
+    }
     take::print_conflicts(context, &response.in_the_way).await;
     if let Some(remedies) = &hints {
         find::print_hints(context, remedies)?;

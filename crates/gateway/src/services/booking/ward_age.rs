@@ -1,14 +1,16 @@
 //! Checks a ward that the caller names against the patient's age, which the ledger cannot read.
 
 use crate::admission::CallContext;
-use crate::services::details::stored_age_and_sex;
+use crate::services::details::{check_return_wards, stored_age_and_sex};
 use crate::state::GatewayState;
 use api::convert::request;
 use api::convert::ward_table::bed_excludes_age;
 use api::limits::{ADOLESCENT_YEARS, ADULT_YEARS};
 use api::{FieldError, MutatingRequest, v1};
 use i18n::t;
-use ledger::model::{AgeClass, BedType, PersonId, Place, RequestId, Role, ServiceKind, Triage};
+use ledger::model::{
+    AgeClass, BedType, PersonId, Place, RequestId, Role, ServiceKind, Stage, Triage,
+};
 use ledger::operations::{Hold, Transfer};
 use ledger::{Command, Operation, View};
 
@@ -68,13 +70,19 @@ impl<'a> WardChoice<'a> {
         Ok(())
     }
 
-    /// Rejects a transfer that lists a ward for another age. A referral's bed gets an alert.
+    /// Rejects a transfer that lists a ward for another age. A referral's bed gets an alert,
+    /// unless it is the patient's return.
     pub fn check_transfer(&self, transfer: &Transfer) -> Result<(), FieldError> {
-        let Some(booking) =
-            self.view.commitment(transfer.commitment).filter(|it| it.referral().is_none())
-        else {
-            return Ok(());
-        };
+        let Some(booking) = self.view.commitment(transfer.commitment) else { return Ok(()) };
+        if let Some(id) = booking.referral() {
+            let Self { gateway, call, view, .. } = *self;
+            let is_return = view.referral(id).is_some_and(|it| it.stage == Stage::Returned);
+            if !is_return || view.cached_outcome(&self.request).is_some() {
+                return Ok(());
+            }
+            let operation = Operation::Transfer(transfer.clone());
+            return check_return_wards(gateway, call, view, &operation, id, &transfer.candidates);
+        }
 
         let age_years = || self.stored_age(booking.person, None);
         match self.first_excluded(&transfer.candidates, age_years) {

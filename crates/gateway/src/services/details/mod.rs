@@ -12,6 +12,7 @@ mod phone_attestation;
 mod read;
 mod registration;
 mod repeated;
+mod returning;
 mod sources;
 mod write;
 
@@ -23,6 +24,7 @@ pub(super) use encryption::{
 pub(super) use read::details as get_details;
 pub(super) use registration::{facility_copy, known_patient};
 pub(super) use repeated::completed_summary;
+pub(super) use returning::{check_return_wards, return_wards};
 pub(super) use sources::{apply_curp, store_from_account, store_from_feed};
 pub(crate) use write::mark_phone_verified;
 pub(super) use write::{initial_summary, tag_contacts_of_representatives};

@@ -3,12 +3,14 @@
 use super::state_response;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::services::deaths;
+use crate::services::{deaths, details};
 use crate::state::GatewayState;
 use api::convert::referral;
 use api::{names, v1};
-use ledger::operations::ReopenReferral;
+use ledger::model::Stage;
+use ledger::operations::{ReopenReferral, Return, ReturnReferral};
 use ledger::{Operation, View};
+use replica::Consistency;
 
 pub(super) async fn close(
     gateway: &GatewayState,
@@ -41,6 +43,16 @@ pub(super) async fn refer_back(
         |view: &View| referral::parse_counter_referral(view, input).map(Operation::ReturnReferral);
     if input.reason() == v1::ReturnReason::Died {
         deaths::check_confirmed(gateway, call, input.death_confirmed, &build).await?;
+    } else if !input.candidates.is_empty() {
+        // The discharge, or a corrected age, may have just been recorded through another node.
+        let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
+        let operation = build(&view)?;
+        if let Operation::ReturnReferral(ReturnReferral { referral, method }) = &operation
+            && let Return::Visit { candidates } = method
+            && view.referral(*referral).is_some_and(|it| it.stage == Stage::ReturnOwed)
+        {
+            details::check_return_wards(gateway, call, &view, &operation, *referral, candidates)?;
+        }
     }
     state_response(&gateway.change(call, input, |view, _| build(view)).await?)
 }

@@ -132,6 +132,7 @@ impl ReferralService for ReferralHandler {
                 list::is_visible(&self.0, &call, &view, other)
             });
             referral.own_ward = self.own_ward(&view, record).await;
+            referral.return_wards = details::return_wards(&self.0, &view, id, record);
             list::hide_staff(&call, &mut referral);
             referral.stabilising_ward = self.stabilising_ward(&view, record).await;
             referral.plan = treatment_plan(&self.0, &view, id).await;
@@ -450,6 +451,7 @@ impl ReferralHandler {
                 list::is_visible(&self.0, call, &view, other)
             });
             response.unacknowledged = current.awaits_acknowledgement();
+            response.triage = current.triage.map_or(0, |level| level as i32);
             if !preferred_ward.is_empty() && !response.repeated {
                 response.preferred_ward_refused = is_refused(&view, id, current, preferred_ward);
             }

@@ -157,7 +157,10 @@ fn add_place_section(document: &mut Document, form: &TransferForm) {
         field("Reserva", &booking.name, 3),
         field("Cita (hora local de destino)", &starts, 4),
     ]);
-    let basis = basis_text(booking.basis.as_ref(), form.booking.is_some());
+    let basis = match booking.undecided_time {
+        Some(_) => "ninguno: falta el consentimiento del paciente".into(),
+        None => basis_text(booking.basis.as_ref(), form.booking.is_some()),
+    };
     let announced =
         format_local_time(form.referral.announced_time.as_ref(), zone(form.receiver.as_ref()));
     document.add_row(&[

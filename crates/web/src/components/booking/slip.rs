@@ -89,7 +89,8 @@ impl BookingView {
             .with_some(t!(context, "web-booking-arrival-time"), time(commitment.arrive_time))
             .with_some(t!(context, "web-booking-hold-expires"), time(deadline(Status::Held)))
             .with_some(t!(context, "web-booking-arrive"), time(arrival_limit));
-        with_basis(context, facts, commitment.basis.filter(|_| commitment.end_time.is_none()))
+        let basis = commitment.basis.filter(|_| commitment.end_time.is_none());
+        with_basis(context, facts, basis, commitment.undecided_time.is_some())
     }
 
     /// Returns how the patient prepares; empty if they need not, or the booking has ended.
@@ -167,9 +168,16 @@ pub fn facility_lines(
     }
 }
 
-/// Adds why another institution may treat the patient, if it needs a legal basis.
-pub fn with_basis(context: &RequestContext<'_>, facts: Facts, basis: Option<v1::Basis>) -> Facts {
+/// Adds why another institution may treat the patient, if it needs a legal basis. A basis that
+/// `has_ended` awaits the patient's consent.
+pub fn with_basis(
+    context: &RequestContext<'_>,
+    facts: Facts,
+    basis: Option<v1::Basis>,
+    has_ended: bool,
+) -> Facts {
     let text = match basis.map(|basis| basis.kind()) {
+        _ if has_ended => t!("web-booking-basis-pending"),
         None | Some(BasisKind::Unspecified) => return facts,
         Some(BasisKind::Consent) => t!("web-booking-basis-consent"),
         Some(BasisKind::JudicialOrder) => t!("web-booking-basis-order"),

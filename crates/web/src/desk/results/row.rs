@@ -44,9 +44,7 @@ impl Results<'_> {
         if place.unreachable {
             caveats.push(t!(context, "pathway-no-road").to_owned());
         }
-        if let Some(id) = self.request.kept_referral {
-            caveats.push(t!(context, "web-decision-second-bed", id));
-        } else if self.request.booked_ward().is_some_and(|ward| *ward != place.service) {
+        if self.request.replaced_ward.as_ref().is_some_and(|ward| *ward != place.service) {
             caveats.push(t!(context, "web-desk-loses-bed").to_owned());
         }
         if place.saturated || (place.capability_unknown && !is_checked) {
