@@ -11,6 +11,7 @@ mod note_form;
 mod notes;
 pub mod page;
 pub mod pathway_answers;
+pub mod receiver_consent;
 pub mod send;
 pub mod status;
 pub mod ward_fit;

@@ -16,8 +16,7 @@ use ledger::model::{Moment, PathwayRule, Triage};
 
 /// Returns the policy's rule for a pathway.
 pub(super) fn rule(view: &View, pathway: i32) -> Option<PathwayRule> {
-    let (_, policy) = view.policy()?;
-    policy.pathway_rules(view.level()).find(|rule| rule.pathway as i32 == pathway)
+    view.pathway_rules().find(|rule| rule.pathway as i32 == pathway)
 }
 
 /// A need for a bed that is being completed. Its area is unspecified until something names one.

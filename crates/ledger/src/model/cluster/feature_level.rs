@@ -367,6 +367,11 @@ features! {
     /// A policy has the default pathways and emergency queues, unless it disables or replaces them.
     /// An incident's patients are always ranked by the queues.
     EmergencyDefaults = 13,
+    /// A sender has one bed for a patient, whatever its area, unless they ask for another. The bed
+    /// of a patient who worsens before leaving replaces the earlier one.
+    OneBed = 13,
+    /// An emergency stops being a legal basis if its triage is lowered before the patient leaves.
+    LoweredEmergencies = 13,
 }
 
 impl Default for FeatureLevel {
