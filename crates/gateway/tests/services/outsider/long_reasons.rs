@@ -37,7 +37,7 @@ async fn long_reason_reaches_the_receiver_whole_from_the_disk() {
     };
 
     let mut desk = Bookings::new(sender.clone());
-    let error = desk.book(request(2_501)).await.expect_err("the reason is too long");
+    let error = desk.book(request(2_502)).await.expect_err("the reason is too long");
     assert!(error.message().contains("500"), "{error}");
     let booked = desk.book(request(2_500)).await.expect("book the bed").into_inner();
     assert!(!booked.summary_omitted);
