@@ -1,6 +1,7 @@
 //! The wards that can take a discharged patient back. The ledger cannot read the patient's age.
 
-use super::encryption::{age_years, decrypt_summary, stored_details};
+use super::encryption::{age_years, stored_details};
+use super::stored_summary;
 use crate::access::operations::accessed_resources;
 use crate::admission::CallContext;
 use crate::state::GatewayState;
@@ -80,8 +81,7 @@ fn age_and_sex(
     id: ReferralId,
     referral: &Referral,
 ) -> v1::CaseSummary {
-    let stored = view.case_summary(Case::OfReferral { referral: id });
-    let summary = stored.and_then(|stored| decrypt_summary(&*gateway.details_keys().ok()?, stored));
+    let summary = stored_summary(gateway, view, Case::OfReferral { referral: id });
     let person = referral.person.and_then(|id| view.person(id).ok());
     let details = person.and_then(|(person, _)| stored_details(gateway, view, person));
 
