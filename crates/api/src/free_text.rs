@@ -5,6 +5,7 @@ use crate::input::{FieldError, Problem};
 use i18n::t;
 use ledger::model::{PersonId, Text};
 use ledger::{Rejection, View};
+use std::ops::Range;
 
 /// Replaces a text that can no longer be read. It is not empty, because clients take an empty
 /// reason to mean that a booking is not disputed, or not over capacity.
@@ -70,25 +71,58 @@ pub fn read<const MAX: usize>(field: &str, input: &str) -> Result<Text<MAX>, Fie
 /// because other kinds of number also have eleven digits.
 #[must_use]
 pub fn contains_identifier(text: &str) -> bool {
-    let words: Vec<&[u8]> = text
-        .split(|c: char| !c.is_ascii_alphanumeric())
-        .filter(|word| !word.is_empty())
-        .map(str::as_bytes)
-        .collect();
-    let has_ungrouped = words.iter().any(|word| is_curp(word) || is_nss(word));
-    has_ungrouped || (0..words.len()).any(|first| starts_with_grouped_identifier(&words[first..]))
+    !identifier_spans(text).is_empty()
 }
 
-/// Returns whether the first words, joined together, form a CURP or NSS that was written with
-/// separators. Ordinary words and numbers can have the shape of a CURP, so its sex and state codes
+/// Replaces each CURP and NSS in a text with [`REDACTED`].
+#[must_use]
+pub fn redact_identifiers(text: &str) -> String {
+    let mut redacted = String::new();
+    let mut end = 0;
+    for span in identifier_spans(text) {
+        redacted.extend([&text[end..span.start], REDACTED]);
+        end = span.end;
+    }
+    redacted + &text[end..]
+}
+
+fn identifier_spans(text: &str) -> Vec<Range<usize>> {
+    let mut start = 0;
+    let mut starts = Vec::new();
+    let mut words = Vec::new();
+    for word in text.as_bytes().split(|byte| !byte.is_ascii_alphanumeric()) {
+        if !word.is_empty() {
+            starts.push(start);
+            words.push(word);
+        }
+        start += word.len() + 1;
+    }
+
+    let mut spans = Vec::new();
+    let mut first = 0;
+    while let Some(word) = words.get(first) {
+        let is_whole = is_curp(word) || is_nss(word);
+        let count = if is_whole { Some(1) } else { grouped_identifier_words(&words[first..]) };
+        if let Some(last) = count.map(|count| first + count - 1) {
+            spans.push(starts[first]..starts[last] + words[last].len());
+        }
+        first += count.unwrap_or(1);
+    }
+    spans
+}
+
+/// Returns how many of the first words form a CURP or NSS that was written with separators, if
+/// they do. Ordinary words and numbers can have the shape of a CURP, so its sex and state codes
 /// are checked too.
-fn starts_with_grouped_identifier(words: &[&[u8]]) -> bool {
+fn grouped_identifier_words(words: &[&[u8]]) -> Option<usize> {
+    let mut count = 0;
     let mut joined = Vec::with_capacity(CURP_SHAPE.len());
     for word in words {
         if joined.len() + word.len() > CURP_SHAPE.len() {
             break;
         }
         joined.extend(word.to_ascii_uppercase());
+        count += 1;
     }
     let has_sex_and_state = || {
         let is_state = CURP_STATES.as_chunks().0.contains(&[joined[11], joined[12]]);
@@ -96,8 +130,10 @@ fn starts_with_grouped_identifier(words: &[&[u8]]) -> bool {
     };
     let groups = words.get(..NSS_GROUPS.len());
     let printed = groups.filter(|groups| groups.iter().map(|word| word.len()).eq(NSS_GROUPS));
-    (is_curp(&joined) && has_sex_and_state())
-        || printed.is_some_and(|groups| is_nss(&groups.concat()))
+    if is_curp(&joined) && has_sex_and_state() {
+        return Some(count);
+    }
+    printed.filter(|groups| is_nss(&groups.concat())).map(<[_]>::len)
 }
 
 /// Whether a text without its separators has the shape of a CURP.
@@ -127,6 +163,17 @@ fn is_nss(word: &[u8]) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn identifiers_are_redacted_and_the_rest_is_kept() {
+        for (text, expected) in [
+            ("Señor (XEXA400413MOCXXXA1), NSS 79927398713: sepsis", "Señor (***), NSS ***: sepsis"),
+            ("CURP xexa 400413 moc xxx a1 y NSS 79-92-73-9871-3", "CURP *** y NSS ***"),
+            ("TA 80/50, tel. 951 123 4567", "TA 80/50, tel. 951 123 4567"),
+        ] {
+            assert_eq!(redact_identifiers(text), expected);
+        }
+    }
 
     #[test]
     fn text_with_personal_identifiers_is_rejected() {

@@ -208,10 +208,11 @@ pub fn check_reason_length(reason: &str) -> Result<(), FieldError> {
     Ok(())
 }
 
-/// Validates a case summary, and returns it with its reason trimmed, and its line breaks as `\n`.
+/// Validates a case summary, and returns it with its reason trimmed, and its line breaks as `\n`. A
+/// doctor's note often has the patient's CURP or NSS, which is removed.
 ///
 /// # Errors
-/// Fails if a value is out of range, or the reason is too long or contains an identifier.
+/// Fails if a value is out of range, or the reason is too long.
 pub fn validate_summary(input: &v1::CaseSummary) -> Result<v1::CaseSummary, FieldError> {
     check_age(input.age_years)?;
     need::sex("sex", input.sex)?;
@@ -222,6 +223,7 @@ pub fn validate_summary(input: &v1::CaseSummary) -> Result<v1::CaseSummary, Fiel
 
     // Word processors also break lines with a vertical tab or a form feed.
     let reason = input.reason.trim().replace("\r\n", "\n").replace(['\r', '\u{b}', '\u{c}'], "\n");
+    let reason = free_text::redact_identifiers(&reason);
     let on_one_line = reason.replace(['\n', '\t'], " ");
     free_text::read::<{ CASE_REASON_CHARACTERS_MAX * char::MAX_LEN_UTF8 }>("reason", &on_one_line)?;
     Ok(v1::CaseSummary { reason, ..*input })
@@ -262,7 +264,8 @@ mod tests {
         assert_eq!(validate("a\tb\u{b}c"), Ok("a\tb\nc".to_owned()));
         let error = validate(&format!("abc{longest}")).unwrap_err().problem.texts().en;
         assert!(error.contains("501 characters") && error.ends_with("500"), "{error}");
-        assert!(validate("a\u{1b}[2J").is_err() && validate("tos\nXEXA400413MOCXXXA1").is_err());
+        assert!(validate("a\u{1b}[2J").is_err());
+        assert_eq!(validate("tos\nXEXA400413MOCXXXA1"), Ok("tos\n***".to_owned()));
     }
 
     #[test]
