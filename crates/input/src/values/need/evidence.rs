@@ -8,6 +8,12 @@ use super::words::{self, Gap, Mark, Phrase};
 /// The most words about the condition in a note that is as terse as a clerk's line.
 const BRIEF_WORDS_MAX: usize = 4;
 
+/// The fewest words about the condition in a text that counts as sentences.
+const SENTENCE_WORDS_MIN: usize = 2;
+
+/// The most letters in an abbreviation such as `prob.`
+const ABBREVIATION_LETTERS_MAX: usize = 4;
+
 /// The most phrases between a word and the evidence for it.
 const REACH: usize = 8;
 
@@ -41,9 +47,34 @@ pub(super) fn is_requested(phrases: &[Phrase<'_>], index: usize) -> bool {
             || words::is_lacked(phrases, index))
 }
 
-/// In a clerk's line, an ambiguous word counts unless it is in the middle of other words.
+/// Returns whether a short text is written in sentences, and not in a clerk's shorthand. A full
+/// stop after a short word may only mark an abbreviation.
+pub(super) fn is_in_sentences(phrases: &[Phrase<'_>]) -> bool {
+    let ends_sentence = |[last, first]: &[Phrase<'_>; 2]| {
+        first.mark == Mark::Stop
+            && last.typed.chars().count() > ABBREVIATION_LETTERS_MAX
+            && first.typed.starts_with(char::is_uppercase)
+    };
+    let has_sentence = phrases.array_windows().any(ends_sentence)
+        || phrases.iter().any(|it| it.has(Cue::Patient))
+            && phrases.iter().any(|it| it.has(Cue::Request));
+    has_sentence && phrases.iter().filter(|it| !it.is_shorthand()).count() >= SENTENCE_WORDS_MIN
+}
+
+/// In a clerk's line, an ambiguous word counts unless it is in the middle of other words. In
+/// sentences that ask for a ward, the other wards are only mentioned.
 pub(super) fn weigh_line(phrases: &mut [Phrase<'_>]) {
     let opening = phrases.iter().take_while(|it| it.is_shorthand()).count();
+    if is_in_sentences(phrases) {
+        let is_ward =
+            |at: &usize| phrases[*at].is(Role::Keyword) && phrases[*at].term.area.is_some();
+        let (requested, mentioned): (Vec<_>, Vec<_>) =
+            (opening..phrases.len()).filter(is_ward).partition(|at| is_requested(phrases, *at));
+        if !requested.is_empty() {
+            mentioned.into_iter().for_each(|at| phrases[at].forget());
+        }
+    }
+
     for index in opening..phrases.len() {
         let is_among_words = before(phrases, index).next().is_none_or(|it| !it.is(Role::Keyword));
         let phrase = &phrases[index];

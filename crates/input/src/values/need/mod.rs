@@ -190,7 +190,7 @@ impl ParsedNeed {
         self.is_pregnant &= sex == Sex::Female;
     }
 
-    /// Replaces an age or a sex that only a doctor's note gave with the one in the patient's record.
+    /// Replaces an age or a sex that only a doctor's note gave with the recorded one.
     pub fn prefer_record(&mut self, recorded: &CaseSummary) {
         let differs = |years: &u32| self.noted.age && self.summary.age_years != Some(*years);
         if let Some(years) = recorded.age_years.filter(differs) {

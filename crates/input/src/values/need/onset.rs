@@ -92,8 +92,10 @@ pub fn read_onset(reason: &str, rule: &PathwayRule) -> Option<Onset> {
 
     let counts_from_symptom = rule.onset_limit_seconds.0.is_some();
     let relevant = times.filter_map(|(time, event)| {
-        let is_too_late =
-            matches!(time, Onset::Ago(seconds) if rule.pathway.is_too_late_for_fallback(seconds.into()));
+        let is_too_late = match time {
+            Onset::Ago(seconds) => rule.pathway.is_too_late_for_fallback(seconds.into()),
+            _ => false,
+        };
         match event {
             Event::Diagnosis => (!counts_from_symptom).then_some(time),
             _ if !counts_from_symptom && !is_too_late => None,

@@ -76,6 +76,7 @@ fn read(parts: &Parts, vocabulary: &Vocabulary) -> Result<ParsedNeed, ValueError
 
     let (head_text, tail_text) = (parts.request.as_str(), parts.note.as_str());
     let mut head = words::scan(head_text, vocabulary);
+    let is_prose = tail_text.is_empty() && evidence::is_in_sentences(&head);
     evidence::weigh_line(&mut head);
     triage::read(&mut head, parts.hints_at_triage, &mut need);
     consume_keywords(&mut head);
@@ -99,7 +100,11 @@ fn read(parts: &Parts, vocabulary: &Vocabulary) -> Result<ParsedNeed, ValueError
 
     need.corrections = corrections(&sentence);
     words::keep_sentences_whole(&mut sentence.head);
-    let reason = format!("{} {tail_text}", words::remainder(head_text, &sentence.head));
+    let reason = if is_prose {
+        head_text.to_owned()
+    } else {
+        format!("{} {tail_text}", words::remainder(head_text, &sentence.head))
+    };
     reason.trim().clone_into(&mut need.summary.reason);
     Ok(need)
 }

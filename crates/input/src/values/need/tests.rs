@@ -348,8 +348,8 @@ fn facts(typed: &ParsedNeed) -> String {
     ];
     let mut others: Vec<_> = flags.iter().filter(|it| it.0).map(|it| it.1.to_owned()).collect();
     let reason = &typed.summary.reason;
-    let pathways =
-        if typed.is_pregnant { hints::suggest_in_pregnancy(reason) } else { suggest(reason) };
+    let mut pathways = Hints::read(reason).pathways_for(&typed.to_partial_need());
+    pathways.sort();
     others.extend(pathways.iter().map(|it| name(it.as_str_name(), "PATHWAY_")));
     others.extend(typed.capabilities.iter().cloned());
     format!("{age}\t{}", if others.is_empty() { "-".to_owned() } else { others.join(" ") })
@@ -372,6 +372,41 @@ fn pasted_note_is_kept_whole_and_gives_only_clear_facts() {
         }
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn short_sentences_are_kept_whole_and_get_the_ward_that_they_ask_for() {
+    for (text, area) in [
+        (
+            "Hombre de 60 años, salió de UCI ayer, fiebre. Solicito hospitalización, amarillo",
+            BedArea::General,
+        ),
+        (
+            "Mujer de 30 años valorada en urgencias por colecistitis. \
+             Solicito hospitalización. Triage amarillo",
+            BedArea::General,
+        ),
+        (
+            "Paciente de 70 años sin mejoría con oxígeno, necesita intubación y UCI, rojo",
+            BedArea::Intensive,
+        ),
+    ] {
+        let typed = parse(text);
+
+        assert_eq!((typed.bed.area(), typed.summary.reason.as_str()), (area, text));
+    }
+}
+
+#[test]
+fn answer_negates_its_question_and_not_the_next_line() {
+    for (note, expected) in [
+        ("Pancreatitis. Ventilador: no. Aislamiento: no.", "-\t-"),
+        ("Embarazo: negativo. Apendicitis", "-\t-"),
+        ("Neumonía. Ventilador: sí", "-\tventilator"),
+        ("Diabetes: no Alergias: no IAMCEST anterior", "-\theart_attack"),
+    ] {
+        assert_eq!(facts(&ParsedNeed::from_reason(note).expect(note)), expected, "{note}");
+    }
 }
 
 #[test]
@@ -431,12 +466,12 @@ fn request_can_follow_or_be_part_of_a_note() {
 
 #[test]
 fn relative_does_not_describe_the_patient() {
-    let typed =
-        parse("Niño de 4 años, lo trae su mamá de 22 años embarazada, crisis convulsiva. Rojo");
+    let note = "Niño de 4 años, lo trae su mamá de 22 años embarazada, crisis convulsiva. Rojo";
+    let typed = parse(note);
 
     assert_eq!(facts(&typed), "4\t-");
     assert_eq!((typed.bed.area(), typed.triage), (BedArea::Emergency, Triage::Red as i32));
-    assert_eq!(typed.summary.reason, "lo trae su mamá de 22 años embarazada, crisis convulsiva");
+    assert_eq!(typed.summary.reason, note);
 }
 
 #[test]

@@ -15,6 +15,9 @@ static ORDINARY: LazyLock<Term> = LazyLock::new(Term::default);
 /// The most links between two phrases that belong together.
 pub(super) const LINKS_MAX: usize = 8;
 
+/// Words that answer a form's question with no.
+const NEGATIVE_ANSWERS: [&str; 6] = ["NO", "NEGATIVO", "NEGATIVA", "NEGADO", "NEGADA", "NINGUNO"];
+
 /// What separates a word from the one before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Gap {
@@ -286,8 +289,8 @@ fn longest_match<'a>(words: &[Word], vocabulary: &'a Vocabulary) -> (usize, Stri
     found
 }
 
-/// A negation applies to one phrase of its clause: the next one or, as in `IAM descartado`, the one
-/// before it.
+/// A negation applies to one phrase of its clause: the next one or, as in `IAM descartado` and
+/// `ventilador: no`, the one before it.
 fn mark_negations(phrases: &mut [Phrase<'_>]) {
     for index in 0..phrases.len() {
         let with_effect = |other: &usize| phrases[*other].term.has_effect();
@@ -297,7 +300,17 @@ fn mark_negations(phrases: &mut [Phrase<'_>]) {
             .find(|next| !phrases[*next].is(Role::Link));
         let before = index.checked_sub(1).filter(|_| phrases[index].gap != Gap::Pause);
 
-        let negated = match phrases[index].term.role {
+        let phrase = &phrases[index];
+        let is_answer = phrase.is_any(&NEGATIVE_ANSWERS);
+        let ends_clause = phrases.get(index + 1).is_none_or(|next| next.gap == Gap::Pause);
+        // A paste that loses its line breaks gives `Alergias: no IAMCEST`.
+        let may_end_line = is_answer
+            && phrase.mark == Mark::Colon
+            && after.is_some_and(|next| phrases[next].term.pathway.is_some());
+
+        let negated = match phrase.term.role {
+            _ if is_answer && ends_clause => before.filter(with_effect),
+            _ if may_end_line => None,
             Role::Negation => after,
             Role::NegationAfter => {
                 before.filter(with_effect).filter(|it| !phrases[*it].is(Role::Keyword)).or(after)
