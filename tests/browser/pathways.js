@@ -57,6 +57,26 @@ export const pathwayTasks = {
     await justifyAll(desk);
   },
 
+  async "a pasted note keeps its lines apart"({ desk }) {
+    await desk.open("/web/desk/");
+    await desk.activate("Paciente sin identificar");
+    const note = "Masculino de 58 años\nAcompañante: hija\nEVC hace 1 hora\nTriage rojo";
+    const expected = "Masculino de 58 años. Acompañante: hija. EVC hace 1 hora. Triage rojo";
+    if (process.env.JAVASCRIPT === "off") {
+      await desk.page.fill("#need", expected);
+    } else {
+      await desk.page.locator("#need").evaluate((input, text) => {
+        const clipboardData = new DataTransfer();
+        clipboardData.setData("text/plain", text);
+        input.dispatchEvent(new ClipboardEvent("paste", { clipboardData, cancelable: true }));
+      }, note);
+    }
+
+    assert.equal(await desk.page.inputValue("#need"), expected);
+    await desk.submit();
+    await desk.expectText("El motivo sugiere Código Cerebro");
+  },
+
   async "a heart attack goes from the desk to its discharge"(fixture) {
     const { desk, demo, visit } = fixture;
     const hospital = await activateHeartAttack(fixture);

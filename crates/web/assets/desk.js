@@ -40,6 +40,23 @@ for (const input of all("[action=case] .input")) {
   input.form.addEventListener("submit", () => sessionStorage.removeItem(key));
 }
 
+// A browser joins pasted lines with a space, so the "no" that ends one could negate the next.
+// `on_one_line` in ui/field.rs does the same for a text that the server fills in.
+for (const input of all("input[name=need]")) {
+  input.addEventListener("paste", (event) => {
+    const text = event.clipboardData?.getData("text/plain") ?? "";
+    const lines = text.split(/[\r\n]+/).map((line) => line.trim());
+    if (lines.length < 2 || !(input instanceof HTMLInputElement)) return;
+
+    event.preventDefault();
+    const joined = lines
+      .filter(Boolean)
+      .reduce((start, line) => `${start}${/(^|[.,:;])$/.test(start) ? "" : "."} ${line}`, "");
+    input.setRangeText(joined.trim(), input.selectionStart ?? 0, input.selectionEnd ?? 0, "end");
+    input.dispatchEvent(new Event("input", { bubbles: true }));
+  });
+}
+
 // Highlight the place that has the focus, and its pin.
 const places = all(".results .option");
 for (const [row, place] of places.entries()) {

@@ -42,8 +42,7 @@ pub fn correctable(value: impl ToHtml, hint: &str, corrections: impl ToHtml) -> 
 /// Renders the text that a page's results are for, in a form with `novalidate`. The field is
 /// invalid while it holds any other text, so [`while_unedited`] needs no script.
 pub fn searched_text(name: &str, label: &str, text: &str, search: Button) -> Html {
-    // A browser would drop a line break, and so join two words.
-    let text = &text.replace(['\r', '\n'], " ");
+    let text = &super::field::on_one_line(text);
     html! { div.searched {
         label.soft for=(name) { (label) }
         input.input id=(name) name=(name) value=(text) pattern=(literal_pattern(text)) required
@@ -75,8 +74,8 @@ mod tests {
 
     #[test]
     fn pattern_escapes_only_the_syntax_of_expressions() {
-        let pattern = literal_pattern("UCI +código-infarto\n(TA 80/40, 1.5 h?)");
+        let pattern = literal_pattern("UCI +código-infarto (TA 80/40, 1.5 h?)");
 
-        assert_eq!(pattern, r"UCI \+código-infarto\(TA 80/40, 1\.5 h\?\)");
+        assert_eq!(pattern, r"UCI \+código-infarto \(TA 80/40, 1\.5 h\?\)");
     }
 }

@@ -160,8 +160,7 @@ impl Field {
         html! { @match &self.control {
             Control::Input(kind) => {
                 @let list = self.suggestions.first().map(|_| format!("{id}-list"));
-                // A browser would drop a line break, and so join two words.
-                @let value = value.as_ref().map(|it| it.replace('\n', " "));
+                @let value = value.as_deref().map(on_one_line);
                 input.input type=(kind) id=(id) name=(name) value=[value] min=[&self.min]
                     max=[&self.max] maxlength=[self.max_length] accept=[self.accept]
                     inputmode=[self.input_mode] autocomplete=[self.autocomplete] spellcheck="false"
@@ -188,6 +187,20 @@ impl Field {
             }
         } }
     }
+}
+
+/// Returns a text for an input, in which each line break is the end of a sentence. A browser would
+/// drop the break, and so join two words or make the `no` that ends a line negate the next.
+pub(super) fn on_one_line(text: &str) -> String {
+    let Some((first, rest)) = text.split_once(['\r', '\n']) else { return text.to_owned() };
+    let mut joined = first.trim_end().to_owned();
+    for line in rest.split(['\r', '\n']).map(str::trim).filter(|line| !line.is_empty()) {
+        if !joined.is_empty() {
+            joined.push_str(if joined.ends_with(['.', ',', ':', ';']) { " " } else { ". " });
+        }
+        joined.push_str(line);
+    }
+    joined
 }
 
 impl ToHtml for Field {
