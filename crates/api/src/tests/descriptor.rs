@@ -29,8 +29,10 @@ fn enums() -> Vec<EnumDescriptor> {
 }
 
 fn is_read(method: &MethodDescriptor) -> bool {
-    let verbs =
-        ["Compare", "Get", "List", "Search", "LookUp", "Preview", "Prove", "Verify", "WhoSaw"];
+    let verbs = [
+        "Assess", "Compare", "Get", "List", "Search", "LookUp", "Preview", "Prove", "Verify",
+        "WhoSaw",
+    ];
     verbs.iter().any(|verb| method.name().starts_with(verb))
 }
 

@@ -537,6 +537,7 @@ mod tests {
             "ReportPresence",
             "FeedAffiliations",
             "Justify",
+            "AssessNeed",
             "PutDisplayName",
         ];
         let services = ACCESS_TABLE.iter().filter(|(service, _)| *service != "AccountService");

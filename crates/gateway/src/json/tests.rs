@@ -290,7 +290,7 @@ fn only_person_id_bytes_fields_are_uuids() {
         "voice",
     ];
     assert_eq!(allowed, BTreeSet::from(expected));
-    assert_eq!(persons.len(), 66);
+    assert_eq!(persons.len(), 67);
 }
 
 #[test]

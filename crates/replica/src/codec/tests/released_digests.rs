@@ -87,6 +87,7 @@ fn record_digest(record: Record) -> Digest {
         }
         Record::Person { person, .. } => digest!(person),
         Record::Details { details, .. } => digest!(details),
+        Record::LongReason { stub, value } => digest!((stub, value)),
         Record::DetailsApart { details, fields, .. } => digest!((details, fields.hash)),
         Record::Summary { case, summary } => digest!((case, summary)),
         Record::Changed { record } => digest!(record),
