@@ -100,14 +100,18 @@ const CARE_OUTCOMES: [(&str, &str); 27] = [
 
 #[test]
 fn ledger_matches_model_on_studies_medicines_and_documents() {
-    let mut coverage = Coverage::default();
-    for seed in FIRST_CARE_SEED..FIRST_CARE_SEED + 20 {
+    let all = CARE_OUTCOMES.iter().flat_map(|(op, list)| list.split(' ').map(move |it| (op, it)));
+    let mut missing: Vec<_> = all.collect();
+
+    // Any change to the generator moves the rare outcomes to other seeds.
+    for (index, seed) in (FIRST_CARE_SEED..FIRST_CARE_SEED + 80).enumerate() {
+        if index >= 20 && missing.is_empty() {
+            break;
+        }
         let report = run(seed, COMMANDS_PER_SCENARIO, None);
         assert!(report.failure.is_none(), "seed {seed}: {}", describe(report.failure));
-        coverage.add(&report.coverage);
+        missing.retain(|(op, it)| report.coverage.times_reached(op, it) == 0);
     }
-    let all = CARE_OUTCOMES.iter().flat_map(|(op, list)| list.split(' ').map(move |it| (op, it)));
-    let missing: Vec<_> = all.filter(|(op, it)| coverage.times_reached(op, it) == 0).collect();
     assert!(missing.is_empty(), "outcomes that were not reached: {missing:?}");
 }
 
