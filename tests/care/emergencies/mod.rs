@@ -8,7 +8,7 @@ mod region;
 
 use super::network::{facility, read};
 use super::user::User;
-use crate::fhir::http::text;
+use crate::fhir::http::{items, text};
 use pages::{open_case, search_at_desk, send_as_recommended};
 use patient::{Patient, value_name};
 use prost_reflect::{DescriptorPool, Kind, MessageDescriptor};
@@ -73,32 +73,49 @@ fn booked_ward(referral: &Value) -> String {
 async fn every_interface_gives_the_same_ward_or_rejection() {
     let region = Region::install().await;
 
+    let mut differences = Vec::new();
     for (name, role, send, _) in INTERFACES {
         let mut count = 0;
         for patient in Patient::all() {
             let Some(response) = send(&region, &patient) else { continue };
             count += 1;
-            let context = format!("{name}: {}", patient.typed);
 
-            let Some(referral) = region.take_referral() else {
-                assert!(role == Role::Search || !patient.gets_bed(), "{context}: {response}");
-                let found = read_response(&response);
-                assert_eq!(found.as_deref(), Some(patient.expected), "{context}: {response}");
-                continue;
+            let is_casualty = name.contains("incident");
+            let ward = if is_casualty { patient.expected_in_incident() } else { patient.expected };
+            let (found, expected) = match region.take_referral() {
+                Some(referral) => {
+                    (read_referral(&referral, &response), expected_referral(&patient, role, ward))
+                }
+                None if role == Role::Search || !patient.gets_bed() => {
+                    (read_response(&response).unwrap_or(response), ward.to_owned())
+                }
+                None => (response, "a referral".to_owned()),
             };
-            assert_eq!(booked_ward(&referral), patient.expected, "{context}");
-
-            let need = &referral["need"];
-            let pathway = patient.pathway.map(|code| value_name("PATHWAY", code));
-            let stored = need["pathway"].as_str().filter(|it| *it != "PATHWAY_UNSPECIFIED");
-            assert_eq!(stored, pathway.as_deref(), "{context}");
-            let is_assumed =
-                role == Role::Program && pathway.is_some() && patient.raises_question();
-            assert_eq!(need["pathwayAssumed"] == true, is_assumed, "{context}");
-            assert!(!is_assumed || says_assumed(&response), "{context}: {response}");
+            if found != expected {
+                differences.push(format!("{name}: {}: not {expected}, but {found}", patient.typed));
+            }
         }
         assert!(count > 0, "{name} took no patient");
     }
+    assert!(differences.is_empty(), "{}", differences.join("\n"));
+}
+
+/// Describes a referral's ward and pathway, and whether it and the response say that it is assumed.
+fn read_referral(referral: &Value, response: &str) -> String {
+    let need = &referral["need"];
+    let pathway = need["pathway"].as_str().filter(|it| *it != "PATHWAY_UNSPECIFIED");
+    let is_assumed = need["pathwayAssumed"] == true;
+    format!(
+        "{:?}",
+        (booked_ward(referral), pathway, is_assumed, is_assumed && says_assumed(response))
+    )
+}
+
+/// Returns what [`read_referral`] must give for a patient.
+fn expected_referral(patient: &Patient, role: Role, ward: &str) -> String {
+    let pathway = patient.pathway.map(|code| value_name("PATHWAY", code));
+    let is_assumed = role == Role::Program && pathway.is_some() && patient.raises_question();
+    format!("{:?}", (ward, pathway, is_assumed, is_assumed))
 }
 
 /// Whether a program's response says that its pathway was assumed.
@@ -207,6 +224,47 @@ async fn repeated_referral_keeps_its_answer_and_its_clock() {
 
     let referral = region.take_referral().expect("the last referral is open");
     assert_eq!(booked_ward(&referral), "heart/emergency");
+}
+
+#[tokio::test]
+async fn patient_does_not_queue_behind_their_own_booking() {
+    let region = Region::install().await;
+    let patient = Patient::all().next().expect("the table has an adult");
+    let mut request = json!({
+        "origin": facility(SENDER), "person": region.register(&patient), "triage": "TRIAGE_RED",
+        "need": { "bed": { "area": "BED_AREA_EMERGENCY" } },
+    });
+    region.desk.post("/v1/referrals", &request).ok();
+    let waits = |request: &Value| {
+        let found = region.desk.post("/v1/places:search", request).ok();
+        let mut wards = items(&found["candidates"]).iter();
+        let booked = wards.find(|it| short_name(text(&it["place"])) == "rural/emergency");
+        booked.expect("the ward has more beds")["cost"]["waitSeconds"].as_u64() > Some(0)
+    };
+
+    assert!(!waits(&request));
+    request["person"] = region.register(&patient).into();
+    assert!(waits(&request));
+}
+
+#[tokio::test]
+async fn yes_turns_a_doctors_appointment_into_an_emergency() {
+    let region = Region::install().await;
+    let patient = Patient {
+        typed: "cardiología IAMCEST hombre 61 años",
+        options: "specialty=cardiology age=61",
+        reason: "IAMCEST",
+        pathway: Some("heart-attack"),
+        expected: "heart/emergency",
+    };
+
+    for send in [pages::doctor, pages::desk] {
+        let page = send(&region, &patient);
+
+        let referral = region.take_referral().unwrap_or_else(|| panic!("{page:?}"));
+        assert_eq!(booked_ward(&referral), patient.expected);
+        assert_eq!(referral["triage"], "TRIAGE_RED");
+    }
 }
 
 #[tokio::test]

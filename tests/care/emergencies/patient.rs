@@ -50,6 +50,16 @@ impl Patient {
         self.expected.contains('/')
     }
 
+    /// Returns the patient's ward as a casualty. Without a pathway, an incident prefers the most
+    /// capable hospital that has such a ward.
+    pub fn expected_in_incident(&self) -> &'static str {
+        match (self.pathway, self.expected) {
+            (None, "rural/emergency") => "trauma/emergency",
+            (None, "general/icu") => "trauma/icu",
+            (_, ward) => ward,
+        }
+    }
+
     /// Whether only the reason suggests a pathway, so that a page must ask about it.
     pub fn raises_question(&self) -> bool {
         self.has("no-pathway") || (self.pathway.is_some() && self.option("pathway").is_none())

@@ -7,10 +7,10 @@ use crate::care::network::facility;
 use crate::fhir::http::text;
 use crate::fhir::world::concept;
 use crate::support::client::{error_reason, request_id, with_deadline};
-use crate::support::wait::WAIT_TIMEOUT;
 use api::v1;
 use api::v1::referral_service_client::ReferralServiceClient;
 use serde_json::{Value, json};
+use std::time::Duration;
 use uuid::Uuid;
 
 /// Runs a command with a patient's options, and returns all that it prints.
@@ -54,7 +54,7 @@ pub fn refer_in_grpc(region: &Region, patient: &Patient) -> Option<String> {
         request_id: request_id(),
         ..Default::default()
     };
-    let mut request = with_deadline(WAIT_TIMEOUT, message);
+    let mut request = with_deadline(Duration::from_secs(30), message);
     let (_, token) = region.desk.headers.iter().find(|(name, _)| name == "authorization")?;
     request.metadata_mut().insert("authorization", token.parse().expect("a token is ASCII"));
 
@@ -126,7 +126,7 @@ pub fn refer_in_fhir(region: &Region, patient: &Patient) -> Option<String> {
     details.extend(flags.map(|code| concept("bed-attribute", code)));
     details.extend(patient.has("no-pathway").then(|| concept("pathway", "none")));
 
-    let code = patient.option("area").map(|area| concept("bed-area", area));
+    let code = patient.option("area").map(|area| concept("bed-area", &area.replace('-', "_")));
     let request = json!({
         "resourceType": "ServiceRequest", "status": "active", "intent": "order",
         "code": code.or_else(|| coded("specialty")), "orderDetail": details,

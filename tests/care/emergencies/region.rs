@@ -7,12 +7,14 @@ use crate::fhir::world::{now, time_text};
 use crate::support::client::Client;
 use crate::support::machine::{CorePermit, first_free_port, reserve_core};
 use crate::support::program::{CommandOutput, cupo, run};
+use crate::support::wait_until;
 use auth::ClientTls;
 use serde_json::{Value, json};
 use std::fmt::Write;
 use std::fs;
 use std::process::{Child, Stdio};
 use tempfile::TempDir;
+use tokio::net::TcpStream;
 
 /// A small hospital that refers every patient. It has a general ward and a clinic.
 pub const SENDER: &str = "DGIMB900020";
@@ -79,7 +81,7 @@ impl Region {
         // The default port for metrics may be another test's.
         let node = cupo(&["server", "run", "--config", "node.toml"])
             .current_dir(directory.path().join("sample/node-1"))
-            .env("CUPO_METRICS_LISTEN", format!("127.0.0.1:{}", port + 1))
+            .env("CUPO_NODE_METRICS_LISTEN", format!("127.0.0.1:{}", port + 1))
             .stdout(Stdio::null())
             .stderr(Stdio::null())
             .spawn()
@@ -97,6 +99,7 @@ impl Region {
             directory,
             _core: core,
         };
+        wait_until("the node listens", async || TcpStream::connect(&address).await.is_ok()).await;
         region.cli(&["cluster", "init", "--timeout", "90s"]).expect_success();
 
         region.operator = region.login(&["operator:1"]);

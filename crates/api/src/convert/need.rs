@@ -53,7 +53,8 @@ pub fn storable(view: &View, need: Need) -> Need {
 /// Checks a need against the policy, and against the table of wards.
 ///
 /// # Errors
-/// Fails if it names a capability or a pathway that the policy lacks, or a cot for the wrong patient.
+/// Fails if it names a capability or a pathway that the policy lacks, or a cot for the wrong
+/// patient.
 pub fn check(view: &View, need: &Need, triage: Option<Triage>) -> Result<(), FieldError> {
     diversion::check_known(view, "need.capabilities", need.required().iter())?;
     pathway::check_defined(view, need)?;

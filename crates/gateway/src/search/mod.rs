@@ -15,7 +15,8 @@ use api::{FieldError, Problem, names, time, v1};
 use calendar::Hours;
 use i18n::t;
 use ledger::model::{
-    Booker, Moment, NeedKind, Place, Purpose, QueuePriority, Revision, Role, ServiceKind, Triage,
+    Booker, CommitmentId, Moment, NeedKind, Place, Purpose, QueuePriority, Revision, Role,
+    ServiceKind, Triage,
 };
 use ledger::{HoldTarget, Requester, View};
 use router::limits::{CANDIDATES_MAX, INSTITUTIONS_MAX, SAME_DAY_VISITS_MAX};
@@ -49,6 +50,7 @@ impl GatewayState {
         call: &CallContext,
         view: &Arc<View>,
         mut input: v1::SearchPlacesRequest,
+        own_booking: Option<CommitmentId>,
     ) -> Result<v1::SearchPlacesResponse, ApiError> {
         let author = call.caller.resolve_author(input.author.as_ref())?;
         if call.caller.authenticated_author().is_some() {
@@ -59,7 +61,8 @@ impl GatewayState {
         if input.triage != 0 {
             self.check_access(call, view, &Resource::Triage)?;
         }
-        self.search(view, &input, slots::booker_for_caller(view, call, author)).await
+        let booker = slots::booker_for_caller(view, call, author);
+        self.search_with(view, &input, |query| Query { booker, own_booking, ..query }).await
     }
 
     /// Checks that the caller may search for a patient, if one is named, and audits a search by
@@ -99,9 +102,18 @@ impl GatewayState {
         booker: Booker,
         busy: Vec<Place>,
     ) -> Result<v1::SearchPlacesResponse, ApiError> {
+        self.search_with(view, input, |query| Query { booker, busy, ..query }).await
+    }
+
+    /// Searches with the request's query, as `adapt` changes it.
+    async fn search_with(
+        &self,
+        view: &Arc<View>,
+        input: &v1::SearchPlacesRequest,
+        adapt: impl FnOnce(Query) -> Query,
+    ) -> Result<v1::SearchPlacesResponse, ApiError> {
         let now = self.now(view);
-        let query =
-            Query { booker, busy, availability_only: true, ..build_query(view, input, now)? };
+        let query = adapt(Query { availability_only: true, ..build_query(view, input, now)? });
         let detail = parse_candidate_view(input.view)?;
         check_person_exists(view, &query.requester, now)?;
         let index = self.service_index.get_at_least(view, required_revision(view, input)).await;

@@ -16,7 +16,6 @@ mod json;
 mod locations;
 mod messages;
 mod monitoring;
-mod needs;
 mod occupancy;
 mod outsider;
 mod pathways;

@@ -34,6 +34,7 @@ web-referral-no-history = The history is unavailable for now.
 web-referral-request-corrected = Request corrected
 web-referral-arrival-undone = Arrival undone
 web-referral-request-repeated = Request repeated
+web-referral-another-is-open = The patient has another open referral for a bed: number { $id }. Use that one, or close it first.
 web-referral-step-discharged = Discharge
 web-referral-step-returned = Counter-referral
 web-referral-your-turn = Your turn

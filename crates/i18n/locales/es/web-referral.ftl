@@ -34,6 +34,7 @@ web-referral-no-history = El historial no está disponible por ahora.
 web-referral-request-corrected = Solicitud corregida
 web-referral-arrival-undone = Se deshizo la llegada
 web-referral-request-repeated = Solicitud repetida
+web-referral-another-is-open = El paciente ya tiene otra referencia abierta para una cama: la { $id }. Usa esa, o ciérrala primero.
 web-referral-step-discharged = Alta
 web-referral-step-returned = Contrarreferencia
 web-referral-your-turn = Te toca a ti

@@ -1,7 +1,9 @@
 //! Queries about hospitals' emergency queues.
 
 use crate::ledger::Ledger;
-use crate::model::{EmergencyQueue, Facility, Moment, QueueClass, QueueRule, Referral, ServiceId};
+use crate::model::{
+    CommitmentId, EmergencyQueue, Facility, Moment, QueueClass, QueueRule, Referral, ServiceId,
+};
 
 impl Ledger {
     /// Returns the policy's rule for emergency queues, if ranking uses them.
@@ -25,11 +27,11 @@ impl Ledger {
     /// Returns a facility's emergency queue. It reads every live booking of the facility's wards.
     #[must_use]
     pub fn emergency_queue(&self, facility: &Facility, now: Moment) -> EmergencyQueue {
-        self.state().emergency_queue(facility, now, QueueClass::Emergency)
+        self.state().emergency_queue(facility, now, QueueClass::Emergency, None)
     }
 
     /// Returns the wait on arrival for a patient who leaves for a ward at `now`. It is 0 unless
-    /// their class is ranked by queues.
+    /// their class is ranked by queues. The patient does not wait for their `own` booking.
     #[must_use]
     pub fn emergency_wait_seconds(
         &self,
@@ -37,8 +39,9 @@ impl Ledger {
         travel_seconds: u32,
         now: Moment,
         class: QueueClass,
+        own: Option<CommitmentId>,
     ) -> u32 {
-        self.state().arrival_wait_seconds(ward, travel_seconds, now, class)
+        self.state().arrival_wait_seconds(ward, travel_seconds, now, class, own)
     }
 
     /// Whether a patient is placed as an emergency only because of an incident.

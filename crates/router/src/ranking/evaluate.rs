@@ -155,6 +155,7 @@ impl<'a> Evaluator<'a> {
                 travel,
                 self.now,
                 self.query.queue_class,
+                self.query.own_booking,
             );
         }
         let assessment = match (&self.judge, &service.ward) {

@@ -1,8 +1,9 @@
 //! Search queries: the need and the requester.
 
 use ledger::model::{
-    Booker, FacilityId, InstitutionCode, Level, Moment, Need, NeedKind, Overcapacity, Patient,
-    Place, QueueClass, QueuePriority, Service, ServiceId, ServiceKind, TreatmentTier, Triage,
+    Booker, CommitmentId, FacilityId, InstitutionCode, Level, Moment, Need, NeedKind, Overcapacity,
+    Patient, Place, QueueClass, QueuePriority, Service, ServiceId, ServiceKind, TreatmentTier,
+    Triage,
 };
 use ledger::{Requester, View};
 use std::fmt::Debug;
@@ -57,6 +58,8 @@ pub struct Query {
     pub time_preference: Option<Arc<dyn TimePreference>>,
     /// The patient's other appointments, which a slot must not overlap.
     pub busy: Vec<Place>,
+    /// The bed that awaits the patient, which is not ahead of them in its hospital's queue.
+    pub own_booking: Option<CommitmentId>,
     /// Additional visits that the patient needs at the same facility on the same day. A day here is
     /// one of the intervals that `time_preference` returns.
     pub extra_visits: Vec<ServiceKind>,
@@ -110,6 +113,7 @@ impl Query {
             priority: None,
             time_preference: None,
             busy: Vec::new(),
+            own_booking: None,
             extra_visits: Vec::new(),
             radius_metres: 0,
             max_travel_seconds: 0,

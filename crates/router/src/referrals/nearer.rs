@@ -86,8 +86,11 @@ pub(crate) fn retain_nearer_candidates(
         // A patient with a booking keeps their turn, and must not be moved by those behind them.
         let is_held = commitment.status == Status::Held || own_bed == Some(bed);
         let class = view.queue_class(referral);
-        let wait =
-            if is_held { view.emergency_wait_seconds(service, travel, now, class) } else { 0 };
+        let wait = if is_held {
+            view.emergency_wait_seconds(service, travel, now, class, None)
+        } else {
+            0
+        };
         Some(travel.saturating_add(wait))
     };
     if offering.candidates.is_empty() {

@@ -6,6 +6,7 @@ use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use crate::translation::capitalize;
 use crate::ui::{self, Button, Notice};
+use api::names::last_segment;
 use api::v1::ErrorReason;
 use http::Response;
 use i18n::t;
@@ -49,6 +50,11 @@ impl PageError {
                 t!("web-another-booking-conflicts")
             }
             (_, Some(ErrorReason::AlreadyReferred)) => t!("web-consulting-referred-before"),
+            (_, Some(ErrorReason::ReferralPending))
+                if let Some(name) = self.metadata("referral") =>
+            {
+                return t!(context, "web-referral-another-is-open", id = last_segment(&name));
+            }
             (_, Some(ErrorReason::HoldsAnother)) => t!("web-place-type-already-held"),
             (_, Some(ErrorReason::Forgotten)) => t!("web-ended-time-ago-no"),
             (Self::Rpc(status), _) => {

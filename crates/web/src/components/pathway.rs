@@ -123,15 +123,28 @@ pub fn question_text(context: &RequestContext<'_>, suggested: &[i32]) -> Option<
     Some(t!(context, "pathway-suggested", name))
 }
 
-/// Returns that question with its answers. None has the focus, so Enter alone decides nothing.
+/// Returns that question with its answers, for a search.
 pub fn question(context: &RequestContext<'_>, suggested: &[i32]) -> Option<Notice> {
-    Some(Notice::warning(question_text(context, suggested)?).action(html! { div.chips {
+    let answers = answers(context, suggested, t!(context, "pathway-decline"));
+    Some(Notice::warning(question_text(context, suggested)?).action(answers))
+}
+
+/// Like [`question`], for a form that either answer sends.
+pub fn question_before_sending(context: &RequestContext<'_>, suggested: &[i32]) -> Option<Notice> {
+    let name = context.cell_text(pathways::pathway(*suggested.first()?));
+    let answers = answers(context, suggested, t!(context, "pathway-decline-and-send"));
+    Some(Notice::warning(t!(context, "pathway-suggested-before-sending", name)).action(answers))
+}
+
+/// No answer has the focus, so Enter alone decides nothing.
+fn answers(context: &RequestContext<'_>, suggested: &[i32], refusal: &str) -> Html {
+    html! { div.chips {
         @for pathway in suggested {
             @let name = context.cell_text(pathways::pathway(*pathway));
             (Button::submit(t!(context, "pathway-accept", name)).value("pathway", pathway))
         }
-        (Button::submit(t!(context, "pathway-decline")).value("pathway", 0))
-    } }))
+        (Button::submit(refusal).value("pathway", 0))
+    } }
 }
 
 /// Returns the policy's rule for a pathway.
@@ -166,4 +179,38 @@ pub async fn parse_onset(context: &RequestContext<'_>, text: &str) -> Result<Mom
         Ok(onset)
     };
     parse().map_err(|error| context.invalid_field(t!(context, "pathway-onset-column"), &error))
+}
+
+/// Says that the referring facility can keep the patient in `ward`, and which of the `needed`
+/// capabilities it has declared.
+pub fn own_ward_notice<'a>(
+    context: &RequestContext<'_>,
+    origin: &v1::Facility,
+    ward: &str,
+    needed: impl Iterator<Item = &'a String>,
+) -> Notice {
+    let mut declared: Vec<_> = needed.filter(|code| is_declared(origin, code)).cloned().collect();
+    declared.sort_unstable();
+    declared.dedup();
+
+    let ward = context.service_label(origin, ward);
+    let capabilities = capability_names(context, &declared);
+    if declared.is_empty() {
+        Notice::success(t!(context, "web-decision-own-ward", ward))
+    } else {
+        Notice::warning(t!(context, "web-decision-own-ward-with", ward, capabilities))
+    }
+}
+
+/// Renders the two steps of a pathway whose time limit cannot be met.
+pub fn render_plan(context: &RequestContext<'_>, plan: Option<&v1::TreatmentPlan>) -> Html {
+    let Some(plan) = plan else { return html! {} };
+    let [first, next] = pathways::plan_steps(plan).map(|it| it.into_language(context.language));
+
+    html! { (Notice::warning(first).advice(next)) }
+}
+
+/// Whether a facility has declared that it has a capability.
+pub fn is_declared(facility: &v1::Facility, code: &str) -> bool {
+    facility.capabilities.iter().any(|it| it.code == code && !it.absent)
 }

@@ -58,6 +58,17 @@ impl PatientsByCase {
 
     /// Adds the age, sex and reason for care to a banner's facts and, at a desk, the phone.
     pub fn add_facts(&self, context: &RequestContext<'_>, facts: Facts, case: &str) -> Facts {
+        self.add_facts_with(context, facts, case, whole_reason)
+    }
+
+    /// Like [`Self::add_facts`], with another way to render the reason.
+    pub fn add_facts_with(
+        &self,
+        context: &RequestContext<'_>,
+        facts: Facts,
+        case: &str,
+        render_reason: fn(&str) -> Html,
+    ) -> Facts {
         let summary = self.summary(case);
         let contact = self.details(case).filter(|_| context.portal == Some(Portal::Desk));
         facts
@@ -71,7 +82,7 @@ impl PatientsByCase {
             )
             .with_some(
                 t!(context, "web-patient-reason-label"),
-                summary.map(|it| whole_reason(&context.reason_for_care(it))),
+                summary.map(|it| render_reason(&context.reason_for_care(it))),
             )
             .with_some(t!(context, "web-desk-mobile"), contact.map(|it| ui::telephone(&it.phone)))
     }

@@ -23,12 +23,12 @@ use input::values::need::ParsedNeed;
 use maud::{Html, html};
 
 /// Opens a case from a scanned credential or a CURP, registering the patient if needed. The case
-/// continues the referral in the `referral` field, or else the patient's emergency pathway.
+/// continues the referral in the `referral` field, or else their pending one for a bed.
 pub async fn open(context: &RequestContext<'_>) -> PageResult {
     let mut case = identify(context).await?;
     let continued = match context.fields.parsed("referral") {
         Some(id) => Ok(Some(id)),
-        None => Box::pin(find_pathway_referral(context, &case)).await,
+        None => Box::pin(find_pending_referral(context, &case)).await,
     };
     match continued {
         Ok(Some(id)) => case = case.with("made", &referral::url(id)),
@@ -49,8 +49,9 @@ pub async fn open(context: &RequestContext<'_>) -> PageResult {
     layout::redirect(&need::save(context, &case, context.fields.text("need")))
 }
 
-/// Returns this facility's referral that is taking the patient to a pathway's treatment.
-async fn find_pathway_referral(
+/// Returns this facility's referral that has a pathway or a bed for the patient, which a new
+/// request would replace.
+async fn find_pending_referral(
     context: &RequestContext<'_>,
     case: &Case,
 ) -> Result<Option<u64>, PageError> {
@@ -60,7 +61,10 @@ async fn find_pathway_referral(
     let pending = fail_on_outage(open)?.into_iter().flat_map(|it| it.referrals).find(|it| {
         it.stage() < v1::ReferralStage::Arrived
             && it.incident.is_empty()
-            && it.need.as_ref().is_some_and(|need| need.pathway != 0)
+            && it.need.as_ref().is_some_and(|need| {
+                let is_for_bed = matches!(need.kind, Some(v1::need::Kind::Bed(_)));
+                need.pathway != 0 || is_for_bed && it.stage() >= v1::ReferralStage::Accepted
+            })
     });
     Ok(pending.map(|it| it.id))
 }
@@ -357,7 +361,8 @@ impl CaseView<'_> {
                 }
                 @if let Some(rule) = &request.rule {
                     @let time = onset.map(|it| context.format_short_time(it, results.zone()));
-                    @let label = html! { (pathway::onset_label(context, rule)) " " (ui::optional(time)) };
+                    @let name = pathway::onset_label(context, rule);
+                    @let label = html! { (name) " " (ui::optional(time)) };
                     (Button::link(label, edit("onset")).icon(Icon::Time).quiet())
                 }
                 (Button::link(t!(context, "web-desk-edit-need"), edit("need"))

@@ -2,6 +2,7 @@
 
 use crate::components::datetime::{self, format_duration};
 use crate::components::pathway::capability_names;
+use crate::components::pathway::is_declared;
 use crate::components::places;
 use crate::referrals::ward_fit::Drawback;
 use crate::request::context::RequestContext;
@@ -79,11 +80,6 @@ impl Hospital<'_> {
         let needed = treated.filter(|code| !self.checked.contains(code)).chain(self.checked);
         needed.partition(|code| is_declared(self.facility, code))
     }
-}
-
-/// Whether a facility has declared that it has a capability.
-pub fn is_declared(facility: &v1::Facility, code: &str) -> bool {
-    facility.capabilities.iter().any(|it| it.code == code && !it.absent)
 }
 
 /// The form that sends the patient to a hospital.

@@ -1,7 +1,9 @@
 //! The alerts about a referral's destination, and the buttons that change it.
 
-use super::comparison::{Comparison, Hospital, SendForm, is_declared};
-use super::{onset, pathways, referral};
+use super::comparison::{Comparison, Hospital, SendForm};
+use super::{onset, referral};
+use crate::components::pathway::is_declared;
+use crate::components::pathway::own_ward_notice;
 use crate::components::{places, suspensions};
 use crate::referrals::{redirect_fields, ward_fit};
 use crate::request::calls::FacilityDirectory;
@@ -81,7 +83,7 @@ pub fn render(
         }
         @if !item.own_ward.is_empty() { div.screen {
             @let origin = directory.get(&item.own_ward);
-            (pathways::own_ward_notice(context, origin, &item.own_ward, treated)
+            (own_ward_notice(context, origin, &item.own_ward, treated)
                 .action(button(&item.own_ward, tier, t!(context, "web-desk-use-own-ward"))))
         } }
     }

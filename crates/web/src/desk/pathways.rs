@@ -1,6 +1,5 @@
 //! The choice of an emergency pathway, and the advice that the desk sees.
 
-use super::comparison::is_declared;
 use super::need::CaseWithNeed;
 use super::{onset, referral};
 use crate::components::datetime;
@@ -14,10 +13,9 @@ use i18n::t;
 use input::values::need::ParsedNeed;
 use ledger::model::Pathway;
 use maud::{Html, html};
-use output::tables::pathways;
 
-/// Chooses a pathway, or drops the chosen one; `Unspecified` declines them all. It writes an emergency
-/// bed and red triage into a text that has neither, so that the clerk sees and can change them.
+/// Chooses a pathway, or drops the chosen one; `Unspecified` declines them all. It writes an
+/// emergency bed and red triage into a text that lacks them, so that the clerk can change them.
 pub fn toggle(typed: &mut ParsedNeed, pathway: v1::Pathway) {
     typed.declines_pathway = [0, typed.pathway].contains(&i32::from(pathway));
     if typed.declines_pathway {
@@ -28,7 +26,7 @@ pub fn toggle(typed: &mut ParsedNeed, pathway: v1::Pathway) {
     if typed.bed.area == 0 {
         typed.set_area(BedArea::Emergency);
     }
-    if typed.triage == 0 {
+    if typed.triage == 0 || typed.triage > Triage::Yellow.into() {
         typed.set_triage(Triage::Red);
     }
 }
@@ -107,35 +105,6 @@ pub fn render_warnings(
             (Notice::warning(t!(context, "pathway-onset-unsaved")))
         }
     }
-}
-
-/// Says that the referring facility can keep the patient in `ward`, and which of the `needed`
-/// capabilities it has declared.
-pub fn own_ward_notice<'a>(
-    context: &RequestContext<'_>,
-    origin: &v1::Facility,
-    ward: &str,
-    needed: impl Iterator<Item = &'a String>,
-) -> Notice {
-    let mut declared: Vec<_> = needed.filter(|code| is_declared(origin, code)).cloned().collect();
-    declared.sort_unstable();
-    declared.dedup();
-
-    let ward = context.service_label(origin, ward);
-    let capabilities = capability_names(context, &declared);
-    if declared.is_empty() {
-        Notice::success(t!(context, "web-decision-own-ward", ward))
-    } else {
-        Notice::warning(t!(context, "web-decision-own-ward-with", ward, capabilities))
-    }
-}
-
-/// Renders the two steps of a pathway whose time limit cannot be met.
-pub fn render_plan(context: &RequestContext<'_>, plan: Option<&v1::TreatmentPlan>) -> Html {
-    let Some(plan) = plan else { return html! {} };
-    let [first, next] = pathways::plan_steps(plan).map(|it| it.into_language(context.language));
-
-    html! { (Notice::warning(first).advice(next)) }
 }
 
 /// Returns the capabilities of the preferred treatment of a referral's pathway, if it has one.

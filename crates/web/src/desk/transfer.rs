@@ -4,6 +4,7 @@ use super::{
     destination, ended_emergency, pathways, patient, referral, summary, ward_call, worklists,
 };
 use crate::components::page::Page;
+use crate::components::pathway::render_plan;
 use crate::components::{booking, datetime, layout};
 use crate::referrals::next_step::Task;
 use crate::referrals::page::{PortalParts, ReferralView};
@@ -181,7 +182,7 @@ fn render_alerts(
         (closing::render_reopen(context, item.close_reason, item.reopen_deadline_time, "referral",
             with("id", item.id)))
         (destination::render(context, item, directory, preferred, query.tier))
-        (pathways::render_plan(context, item.plan.as_ref()))
+        (render_plan(context, item.plan.as_ref()))
         @if !item.waits_for.is_empty() {
             @let other = item.waits_for.id();
             (warn(t!(context, "web-desk-search-paused", other), referral::url(other)))

@@ -8,7 +8,7 @@ use super::{notes, pathway_answers, status, ward_fit};
 use crate::components::attachments::ReferralFiles;
 use crate::components::page::Page;
 use crate::components::pathway;
-use crate::components::patients::PatientsByCase;
+use crate::components::patients::{PatientsByCase, boxed_reason, whole_reason};
 use crate::request::calls::{FacilityDirectory, linearizable};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
@@ -18,6 +18,9 @@ use api::names::NameField;
 use api::v1::{self, NoteKind, OfferAnswer, ReferralStage as Stage};
 use i18n::t;
 use maud::{Html, ToHtml, html};
+
+/// The page of the sheet that travels with the patient.
+const PRINTOUT: &str = "referral-print";
 
 /// A referral with its patient, facilities and notes.
 #[derive(Default)]
@@ -167,9 +170,10 @@ impl ReferralView {
         let facts = Facts::default()
             .with(t!(context, "web-desk-referral"), item.id)
             .with(t!(context, "incident-wristband"), &item.wristband);
+        let render_reason = if context.page == PRINTOUT { whole_reason } else { boxed_reason };
         let facts = self
             .patients
-            .add_facts(context, facts, &item.name)
+            .add_facts_with(context, facts, &item.name, render_reason)
             .with(t!(context, "web-referral-need"), context.need_label(item.need.as_ref()));
 
         let name = self.patients.name(&item.name).unwrap_or(&self.alias);
@@ -215,7 +219,7 @@ impl ReferralView {
 
     /// Renders the page's body around a portal's own parts.
     pub fn render(&self, context: &RequestContext<'_>, parts: PortalParts) -> Html {
-        let sheet = with("id", self.item.id).to_url("referral-print");
+        let sheet = with("id", self.item.id).to_url(PRINTOUT);
         let menu = html! {
             (Button::link(t!(context, "web-referral-sheet"), sheet).icon(Icon::Print))
             @for kind in &self.writable_kinds { (next_step::note_link(context, self, *kind)) }

@@ -22,10 +22,18 @@ pub fn notices(context: &RequestContext<'_>, item: &v1::Referral) -> Html {
     let is_sender = item.origin == context.caller.facility || assignment::has_case(context, item);
     let name = context.cell_text(pathways::pathway(need.pathway));
     let answer = |label: &str, pathway: i32| {
-        Button::submit(label).post("referral-pathway", with("id", item.id).with("pathway", pathway))
+        let fields = with("id", item.id).with("pathway", pathway).with("was", need.pathway);
+        Button::submit(label).post("referral-pathway", fields)
     };
 
+    let removed = context.fields.parsed::<i32>("removed").filter(|_| need.no_pathway);
+
     html! {
+        @if let Some(pathway) = removed {
+            @let name = context.cell_text(pathways::pathway(pathway));
+            (ui::undo(context, t!(context, "pathway-removed", name), "referral-pathway",
+                with("id", item.id).with("pathway", pathway)))
+        }
         @if need.pathway_assumed {
             @let notice = Notice::warning(t!(context, "pathway-assumed-notice", name));
             @if is_sender {
@@ -42,6 +50,18 @@ pub fn notices(context: &RequestContext<'_>, item: &v1::Referral) -> Html {
             (Notice::warning(t!(context, "pathway-onset-missing"))
                 .action(Button::link(t!(context, "pathway-onset-enter"), url)))
         }
+    }
+}
+
+/// Tells a doctor or a ward what the desk's page also says: that the sender could keep the patient,
+/// and what to do first if the limit cannot be met.
+pub fn advice(context: &RequestContext<'_>, item: &v1::Referral, origin: &v1::Facility) -> Html {
+    let treated = item.treatment.iter().flat_map(|it| &it.capabilities);
+    html! {
+        @if !item.own_ward.is_empty() && item.treatment.is_some() {
+            (pathway::own_ward_notice(context, origin, &item.own_ward, treated))
+        }
+        (pathway::render_plan(context, item.plan.as_ref()))
     }
 }
 
@@ -62,7 +82,9 @@ pub(super) async fn set_pathway(context: &RequestContext<'_>) -> PageResult {
         context,
         Referrals.set_referral_pathway(SetReferralPathwayRequest { name, pathway, no_pathway })
     )?;
-    layout::redirect(&with("id", id).with("at", changed.revision).to_url("referral"))
+    let removed = if no_pathway { context.fields.text("was") } else { "" };
+    let query = with("id", id).with("at", changed.revision).with("removed", removed);
+    layout::redirect(&query.to_url("referral"))
 }
 
 /// Asks for the onset of the referral `id`, and saves it when the form is submitted.

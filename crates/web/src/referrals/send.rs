@@ -35,6 +35,19 @@ struct Answer {
 }
 
 impl Draft {
+    /// A yes withdraws an appointment and a routine triage level, so the gateway fills in an
+    /// emergency's.
+    fn answer(&mut self, pathway: i32) {
+        self.need.pathway = pathway;
+        self.need.no_pathway = pathway == 0;
+        if pathway != 0 {
+            self.need.kind.take_if(|kind| !matches!(kind, v1::need::Kind::Bed(_)));
+            if self.triage > v1::Triage::Yellow.into() {
+                self.triage = v1::Triage::Unspecified.into();
+            }
+        }
+    }
+
     /// Creates the referral, or returns the question. `send_label` names the form's own button.
     pub async fn send(
         mut self,
@@ -51,13 +64,14 @@ impl Draft {
             }
         }
         if let Some(pathway) = answer.pathway.filter(|_| onset_error.is_none()) {
-            self.need.pathway = pathway;
-            self.need.no_pathway = pathway == 0;
+            self.answer(pathway);
         }
 
         let assessed =
             pathway::assess(context, self.need.clone(), self.triage, self.summary.clone()).await?;
-        if let Some(question) = pathway::question(context, &assessed.suggested_pathways) {
+        if let Some(question) =
+            pathway::question_before_sending(context, &assessed.suggested_pathways)
+        {
             let rule = match assessed.suggested_pathways[..] {
                 [only] if assessed.needs_onset => pathway::fetch_rule(context, only).await?,
                 _ => None,

@@ -6,7 +6,7 @@ use crate::components::layout;
 use crate::components::page::Page;
 use crate::referrals::next_step::Task;
 use crate::referrals::page::{PortalParts, ReferralView};
-use crate::referrals::{self, closing};
+use crate::referrals::{self, closing, pathway_answers};
 use crate::request::context::RequestContext;
 use crate::request::error::PageResult;
 use crate::request::fields::with;
@@ -37,6 +37,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
                 (Notice::error(context.cell_title(labels::bed_alert(item.alert))))
             }
             @if is_sender {
+                (pathway_answers::advice(context, item, view.directory.get(&item.origin)))
                 (closing::render_reopen(context, item.close_reason, item.reopen_deadline_time,
                     "referral", with("id", id)))
             }

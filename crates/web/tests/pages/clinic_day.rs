@@ -54,7 +54,7 @@ fn doctor_refers_to_an_emergency_room_and_withdraws_it() {
     doctor.open("consultations").shows("Nadie está esperando");
     doctor.open(&format!("consultation?visit={id}")).click("Referir");
     doctor.fill("to", "emergency").fill("reason", "Fiebre alta").click("Enviar referencia");
-    doctor.shows("elige el nivel rojo").fill("triage", "2").click("Enviar referencia");
+    doctor.shows("requiere triage rojo").fill("triage", "2").click("Enviar referencia");
 
     let referral = doctor.query("referred");
     doctor.open(&format!("referral?id={referral}")).click("Retirar la referencia");
@@ -77,7 +77,7 @@ fn doctor_answers_a_suggested_pathway_and_learns_the_hospital() {
     let mut doctor = world.staff(Role::Facility, OWN);
 
     for (serial, name, hour, answer) in
-        [('B', PATIENT, "09:00", "No, buscar"), ('C', "Mario Ejemplo Luna", "10:00", "Sí, activar")]
+        [('B', PATIENT, "09:00", "No, enviar"), ('C', "Mario Ejemplo Luna", "10:00", "Sí, activar")]
     {
         open_booking_form(&mut doctor, hour, &world.add_patient(serial, name));
         let id = doctor.click("Confirmar cita").query("changed");

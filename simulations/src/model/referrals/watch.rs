@@ -4,8 +4,8 @@ use super::STAFF_ROLES;
 use crate::model::Model;
 use ledger::limits::ADMISSION_TIMEOUT_SECONDS;
 use ledger::model::{
-    BedAlert, Capability, CapabilitySet, DestinationWatch, FacilityCapabilities, Moment, NeedKind,
-    Place, Referral, ReferralId, ServiceId, Stage, SuspensionReason, SuspensionTarget,
+    BedAlert, BedArea, Capability, CapabilitySet, DestinationWatch, FacilityCapabilities, Moment,
+    NeedKind, Place, Referral, ReferralId, ServiceId, Stage, SuspensionReason, SuspensionTarget,
     TreatmentTier,
 };
 use ledger::operations::{Routes, SetPathway};
@@ -139,6 +139,12 @@ impl Model {
         let is_new = operation.pathway.is_some_and(|it| Some(it) != referral.need.pathway.0);
         if is_new {
             referral.need.pathway.0 = operation.pathway;
+        }
+        if let NeedKind::Bed { area: area @ BedArea::General, .. } = &mut referral.need.kind
+            && operation.pathway.is_some()
+            && self.level.0 >= 13
+        {
+            *area = BedArea::Emergency;
         }
         if is_new || operation.onset.is_some() {
             referral.need.onset.0 = operation.onset;

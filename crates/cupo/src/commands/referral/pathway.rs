@@ -68,9 +68,11 @@ pub(super) async fn send(
 /// Prints what staff have yet to answer about a new referral's pathway.
 pub(super) fn print_questions(context: &Context, response: &v1::ReferralChangeResponse) {
     let id = response.id;
+    // If none was assumed, the referral is not for an emergency, and cannot take a pathway.
+    let corrected = (response.assumed_pathway != 0).then_some(id);
     for pathway in &response.suggested_pathways {
         if *pathway != response.assumed_pathway {
-            print_suggestion(context, *pathway, Some(id));
+            print_suggestion(context, *pathway, corrected);
         }
     }
     if response.assumed_pathway != 0 {
@@ -106,8 +108,8 @@ pub async fn ask_about_pathways(
     Ok(())
 }
 
-/// Prints the command that applies a pathway. A bed without a referral has none, so it needs a new
-/// search.
+/// Prints the command that applies a pathway. Without a referral that can take it, the patient
+/// needs a new search.
 fn print_suggestion(context: &Context, pathway: i32, referral: Option<u64>) {
     let name = tables::pathways::pathway(pathway).to_display_text(context.language);
     let code = tables::pathways::pathway(pathway).to_csv_field();

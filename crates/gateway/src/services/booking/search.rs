@@ -26,10 +26,12 @@ pub(super) async fn places(
     let needs::Assessment { need, triage, .. } = needs::assess(&view, &stated, &record)?;
 
     let adult_assumed = need.as_ref().is_some_and(need::lacks_age);
+    let own_booking =
+        record.pending.as_ref().and_then(|it| view.referral(it.id)?.pending_booking());
     let booked =
         record.pending.filter(|it| need.as_ref().is_some_and(|need| serves(&view, it, need)));
     let input = v1::SearchPlacesRequest { need, triage, ..input };
-    let mut response = gateway.search_for_caller(call, &view, input).await?;
+    let mut response = gateway.search_for_caller(call, &view, input, own_booking).await?;
 
     // The search omits the booked ward if the patient took its last bed, and would plan without it.
     if let (Some(referral), Some(remedies)) = (booked, &mut response.remedies) {

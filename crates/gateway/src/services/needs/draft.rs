@@ -6,7 +6,7 @@ use crate::services::details::KnownPatient;
 use api::convert::{need, pathway};
 use api::limits::PREGNANCY_YEARS_MIN;
 use api::time;
-use api::v1::{self, BedArea, ErrorReason, Sex, need::Kind};
+use api::v1::{self, BedArea, Sex, need::Kind};
 use calendar::Zone;
 use input::values::Location;
 use input::values::need::{Hints, Onset, ParsedNeed, read_onset};
@@ -64,9 +64,8 @@ impl<'a> Draft<'a> {
         })
     }
 
-    /// Whether the patient is green or blue, and the policy does not make that an emergency.
     fn is_minor(&self) -> bool {
-        self.urgency.is_some_and(|it| it >= Triage::Green && !self.view.is_emergency(it))
+        super::is_minor(self.view, self.urgency)
     }
 
     /// Keeps a change only if the need is still valid. What cupo adds must not get a request
@@ -103,12 +102,11 @@ impl<'a> Draft<'a> {
         }
     }
 
-    /// Such a request would wait for an offer like any routine one.
     fn check_is_urgent_enough(&self) -> Result<(), ApiError> {
         let is_for_emergency = self.need.pathway != 0
             || matches!(self.need.kind, Some(Kind::Bed(bed)) if bed.area() == BedArea::Emergency);
-        if is_for_emergency && self.is_minor() && self.stated.requester != Requester::Incident {
-            return Err(ErrorReason::NotUrgent.into());
+        if is_for_emergency && self.stated.requester != Requester::Incident {
+            super::check_is_urgent(self.view, self.urgency)?;
         }
         Ok(())
     }

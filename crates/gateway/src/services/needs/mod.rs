@@ -143,7 +143,16 @@ fn assess_appointment(
     if let Some(summary) = stated.summary.filter(|_| need.sex == 0) {
         need.sex = summary.sex;
     }
-    Ok(Assessment { need: Some(need), triage: stated.triage, ..Assessment::default() })
+
+    // Staff are asked, but an appointment is never turned into an emergency without an answer.
+    let mut suggested = suggested_pathways(view, &Hints::read(stated.reason()), &need);
+    suggested.retain(|_| !need.no_pathway);
+    Ok(Assessment {
+        need: Some(need),
+        triage: stated.triage,
+        suggested_pathways: suggested,
+        ..Assessment::default()
+    })
 }
 
 /// Checks that a patient of this urgency can wait for an appointment.
@@ -152,6 +161,17 @@ pub(super) fn check_can_wait(view: &View, urgency: Option<Triage>) -> Result<(),
         return Err(ErrorReason::NeedsBed.into());
     }
     Ok(())
+}
+
+/// Whether a patient is green or blue, and the policy does not make that an emergency.
+fn is_minor(view: &View, urgency: Option<Triage>) -> bool {
+    urgency.is_some_and(|it| it >= Triage::Green && !view.is_emergency(it))
+}
+
+/// Checks that a patient is urgent enough for an emergency bed or a pathway. Otherwise the request
+/// would wait for an offer like any routine one.
+pub(super) fn check_is_urgent(view: &View, urgency: Option<Triage>) -> Result<(), ApiError> {
+    if is_minor(view, urgency) { Err(ErrorReason::NotUrgent.into()) } else { Ok(()) }
 }
 
 /// Returns those of the policy's pathways that a reason suggests for the patient of a need.

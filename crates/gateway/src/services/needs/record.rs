@@ -17,7 +17,7 @@ pub(in crate::services) struct Record {
     pub pending: Option<PendingReferral>,
 }
 
-/// A referral for a bed that has a pathway or a refusal of one, until its patient arrives.
+/// A referral for a bed that the caller may read, until its patient arrives.
 #[derive(Clone)]
 pub(in crate::services) struct PendingReferral {
     pub id: ReferralId,
@@ -72,12 +72,8 @@ impl PendingReferral {
         let reader = || call.with_caller(call.caller.restricted());
         let (id, referral) = view
             .referrals_of(person)
-            .filter(|(_, it)| {
-                it.awaits_bed()
-                    && (it.need.pathway.0.is_some() || it.need.pathway_answer().is_some())
-                    && is_visible(gateway, &reader(), view, it)
-            })
-            .max_by_key(|(id, _)| *id)?;
+            .filter(|(_, it)| it.awaits_bed() && is_visible(gateway, &reader(), view, it))
+            .max_by_key(|(id, it)| (it.need.pathway.0.is_some(), *id))?;
 
         let mut declined_reason = String::new();
         if referral.need.pathway_answer() == Some(PathwayAnswer::Declined)

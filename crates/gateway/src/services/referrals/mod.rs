@@ -1,6 +1,7 @@
 //! The referral service: requesting a place, and following the patient until the counter-referral.
 
 pub(crate) mod alerts;
+mod corrections;
 mod create;
 mod emergency_queue;
 mod ending;
@@ -20,7 +21,7 @@ use api::convert::{
 use api::v1::ErrorReason;
 use api::{FieldError, InputError, MutatingRequest, Problem, names, v1};
 use i18n::t;
-use ledger::model::{Moment, NeedKind, Referral, ReferralId, RequestId, Revision, Role, Stage};
+use ledger::model::{Moment, NeedKind, Referral, ReferralId, Revision, Role};
 use ledger::operations::{InitialOffering, RedirectReferral, RequestReferral, TriageReferral};
 use ledger::{Done, Operation, View};
 use replica::Consistency;
@@ -81,7 +82,7 @@ impl ReferralService for ReferralHandler {
         request: Request<v1::TriageReferralRequest>,
     ) -> Result<Response<v1::ReferralChangeResponse>, Status> {
         let (call, input) = self.0.begin(request)?;
-        if let Err(error) = self.check_new_triage(&call, &input).await {
+        if let Err(error) = corrections::check_triage(&self.0, &call, &input).await {
             return call.respond(Err(error));
         }
         let advice = self.plan_nearer_bed(&call, &input).await;
@@ -267,36 +268,6 @@ impl ReferralHandler {
             workers::schedule_routine_offer(&view, &referral, offering, now);
         }
         planned
-    }
-
-    /// Rejects a triage level that is too urgent for the appointment that a referral is for. The
-    /// ledger answers a retry, and a caller who may not read the referral.
-    async fn check_new_triage(
-        &self,
-        call: &CallContext,
-        input: &v1::TriageReferralRequest,
-    ) -> Result<(), ApiError> {
-        let change = referral::parse_triage_request(input)?;
-        let mut view = self.0.replica.view();
-        if view.referral(change.referral).is_none() {
-            view = self.0.replica.read(Consistency::Linearizable, call.deadline).await?;
-        }
-
-        let request = RequestId::Unique(request::parse_uuid("request_id", &input.request_id)?);
-        let Some(current) = view.referral(change.referral).filter(|it| {
-            matches!(it.need.kind, NeedKind::Slot { .. })
-                && it.stage < Stage::Arrived
-                && view.cached_outcome(&request).is_none()
-                && list::is_visible(&self.0, call, &view, it)
-        }) else {
-            return Ok(());
-        };
-        let changed = Referral {
-            triage: change.triage.or(current.triage),
-            suggested: change.suggested.or(current.suggested),
-            ..current.clone()
-        };
-        needs::check_can_wait(&view, changed.urgency())
     }
 
     /// When a patient's triage level becomes urgent, looks for a bed nearer to them than the one

@@ -1,6 +1,6 @@
 //! Confirms, corrects or removes a referral's pathway, or the time from which its limit runs.
 
-use super::{alerts, state_response, treatment_plan};
+use super::{alerts, corrections, state_response, treatment_plan};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
@@ -31,6 +31,10 @@ pub(super) async fn apply(
             .map_err(|texts| FieldError::inconsistent(FIELD, texts))?;
     } else if pathway.is_none() && !input.no_pathway {
         return Err(FieldError::new(FIELD, Problem::Missing).into());
+    }
+
+    if pathway.is_some() {
+        corrections::check_pathway(gateway, call, referral, &input.request_id).await?;
     }
 
     let decline = AddedField(input.no_pathway.then_some(true));

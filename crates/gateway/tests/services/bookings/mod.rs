@@ -8,6 +8,7 @@ pub(crate) mod history;
 pub(crate) mod holds;
 pub(crate) mod lists;
 mod mine;
+mod needs;
 mod routine_referrals;
 pub(crate) mod same_day;
 pub(crate) mod stranded;

@@ -219,6 +219,53 @@ async fn assumed_pathway_is_confirmed_or_removed() {
 }
 
 #[tokio::test]
+async fn correction_obeys_the_rules_of_a_request() {
+    let (_world, mut client) = with_pathways().await;
+    let refer = |level: v1::Triage, reason| v1::CreateReferralRequest {
+        need: Some(bed(BedArea::General)),
+        triage: level.into(),
+        ..emergency(reason)
+    };
+    let choose = |name: &str| v1::SetReferralPathwayRequest {
+        name: name.to_owned(),
+        pathway: HeartAttack.into(),
+        author: create().author,
+        request_id: request_id(),
+        ..Default::default()
+    };
+    let mut names = Vec::new();
+    for request in [refer(Green, "IAM"), refer(v1::Triage::Unspecified, "IAM"), refer(Red, "dolor")]
+    {
+        names.push(client.create_referral(request).await.expect("refer").into_inner().name);
+    }
+
+    let error = client.set_referral_pathway(choose(&names[0])).await.expect_err("it is green");
+    assert_eq!(reason(&error), "NOT_URGENT");
+    let green = v1::TriageReferralRequest { triage: Green.into(), ..triage(&names[1]) };
+    assert_eq!(reason(&client.triage_referral(green).await.expect_err("a pathway")), "NOT_URGENT");
+
+    client.set_referral_pathway(choose(&names[2])).await.expect("correct it");
+    let corrected = get(&mut client, &names[2]).await;
+    assert_eq!(bed_of(corrected.need.as_ref().expect("a need")).area(), BedArea::Emergency);
+    assert_ne!(corrected.alert(), v1::BedAlert::Unspecified, "its general bed no longer suits");
+}
+
+#[tokio::test]
+async fn appointment_is_questioned_but_not_changed() {
+    let (_world, mut client) = with_pathways().await;
+    let slot = v1::SlotNeed { specialty: v1::Specialty::Cardiology.into(), ..Default::default() };
+
+    for (no_pathway, expected) in [(false, &[HeartAttack][..]), (true, &[])] {
+        let need =
+            v1::Need { kind: Some(Kind::Outpatient(slot)), no_pathway, ..Default::default() };
+        let assessed = assess(&mut client, need.clone(), Blue, "IAMCEST").await;
+
+        assert_eq!(assessed.suggested_pathways().collect::<Vec<_>>(), expected);
+        assert_eq!(assessed.need, Some(need));
+    }
+}
+
+#[tokio::test]
 async fn chosen_ward_reports_the_pathway_that_its_reason_suggests() {
     let (world, _) = with_pathways().await;
     let request =

@@ -360,7 +360,7 @@ features! {
     /// The event of an extension says whether it extended a booking or a hold.
     BookingExtensions = 12,
     /// A need records that its pathway was assumed or declined, and staff can remove a referral's
-    /// pathway.
+    /// pathway. Setting one turns a need for a general bed into one for an emergency bed.
     PathwayAnswers = 13,
     /// A case summary can have a long reason, which stays on disk.
     LongReasons = 13,

@@ -21,8 +21,13 @@ impl Offering {
         let now = context.moment;
         let class = context.state.queue_class(referral);
         for row in rows.iter_mut() {
-            let wait =
-                context.state.arrival_wait_seconds(row.service, row.travel_seconds, now, class);
+            let wait = context.state.arrival_wait_seconds(
+                row.service,
+                row.travel_seconds,
+                now,
+                class,
+                None,
+            );
             row.cost = row.cost.saturating_sub(row.wait_seconds).saturating_add(wait);
             row.wait_seconds = wait;
         }

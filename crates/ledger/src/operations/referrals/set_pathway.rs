@@ -2,7 +2,10 @@
 
 use crate::events::referral::ReferralEvent;
 use crate::limit_kind::Limit;
-use crate::model::{AddedField, Moment, Need, NeedKind, Pathway, Referral, ReferralId, Treatment};
+use crate::model::{
+    AddedField, BedArea, Feature, FeatureLevel, Moment, Need, NeedKind, Pathway, Referral,
+    ReferralId, Treatment,
+};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
@@ -35,8 +38,9 @@ impl SetPathway {
         if !context.may_manage_referral(referral, author) {
             return Err(Rejection::NotYours);
         }
-        let need =
-            self.corrected(referral.need).ok_or(Rejection::OutOfBounds { bound: Limit::Need })?;
+        let need = self
+            .corrected(referral.need, context.state.level)
+            .ok_or(Rejection::OutOfBounds { bound: Limit::Need })?;
         if !referral.awaits_bed() || !matches!(referral.need.kind, NeedKind::Bed { .. }) {
             return Err(Rejection::WrongStage { stage: referral.stage });
         }
@@ -58,14 +62,21 @@ impl SetPathway {
         context.referral_result(id)
     }
 
-    /// Returns the corrected need, or `None` for an onset without a pathway.
-    fn corrected(&self, current: Need) -> Option<Need> {
+    /// Returns the corrected need, in which a chosen pathway replaces a general bed. Returns `None`
+    /// for an onset without a pathway.
+    fn corrected(&self, current: Need, level: FeatureLevel) -> Option<Need> {
         if self.decline.0 == Some(true) {
             return Some(current.with_pathway_declined());
         }
 
         let pathway = AddedField(Some(self.pathway.or(current.pathway.0)?));
-        let need = Need { pathway, onset: AddedField(self.onset), ..current };
+        let mut need = Need { pathway, onset: AddedField(self.onset), ..current };
+        if let NeedKind::Bed { area: area @ BedArea::General, .. } = &mut need.kind
+            && self.pathway.is_some()
+            && level.supports(Feature::PathwayAnswers)
+        {
+            *area = BedArea::Emergency;
+        }
         let is_answered = self.pathway.is_some() && current.pathway_answer().is_some();
         let need = if is_answered { need.with_pathway_answer(None) } else { need };
         Some(need.with_onset_of(&current))

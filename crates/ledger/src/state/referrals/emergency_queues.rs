@@ -3,8 +3,8 @@
 
 use crate::limits::{QUEUE_HISTORY_SECONDS, QUEUE_LATE_SECONDS_MAX};
 use crate::model::{
-    BasisKind, Commitment, EmergencyQueue, Facility, Feature, Moment, QueueClass, QueueRule,
-    Referral, ServiceId, Status,
+    BasisKind, Commitment, CommitmentId, EmergencyQueue, Facility, Feature, Moment, QueueClass,
+    QueueRule, Referral, ServiceId, Status,
 };
 use crate::state::State;
 
@@ -40,13 +40,14 @@ impl State {
     }
 
     /// Returns the wait on arrival for a patient who leaves for a ward at `now`. It is 0 unless
-    /// their class is ranked by queues.
+    /// their class is ranked by queues. The patient does not wait for their `own` booking.
     pub fn arrival_wait_seconds(
         &self,
         ward: ServiceId,
         travel_seconds: u32,
         now: Moment,
         class: QueueClass,
+        own: Option<CommitmentId>,
     ) -> u32 {
         if self.queue_rule_for(class).is_none() {
             return 0;
@@ -55,7 +56,7 @@ impl State {
         match service.and_then(|service| self.facilities.get(u64::from(service.facility.0))) {
             Some(facility) if self.emergency_rate(facility, class) > 0 => {
                 let arrival = now.plus_seconds(travel_seconds.into());
-                self.emergency_queue(facility, now, class).wait_seconds(arrival)
+                self.emergency_queue(facility, now, class, own).wait_seconds(arrival)
             }
             _ => 0,
         }
@@ -68,6 +69,7 @@ impl State {
         facility: &Facility,
         now: Moment,
         class: QueueClass,
+        own: Option<CommitmentId>,
     ) -> EmergencyQueue {
         let with_yielding = class == QueueClass::Yielding;
         let rate = self.emergency_rate(facility, class);
@@ -77,6 +79,7 @@ impl State {
             .iter()
             .filter_map(|(_, id)| self.services.get(u64::from(id.0))?.ward.as_ref())
             .flat_map(|ward| ward.live.values())
+            .filter(|id| Some(**id) != own)
             .filter_map(|id| self.commitments.get(id.0));
         for booking in bookings {
             let arrived = booking.arrived();

@@ -216,7 +216,7 @@ fn late_patient_counts_for_an_hour() {
     for (minutes, seconds) in [(55, 1_800), (70, 0)] {
         let now = world.now.plus_seconds(minutes * MINUTE);
         assert_eq!(
-            world.ledger.emergency_wait_seconds(ServiceId(0), 0, now, QueueClass::Emergency),
+            world.ledger.emergency_wait_seconds(ServiceId(0), 0, now, QueueClass::Emergency, None),
             seconds
         );
     }

@@ -120,7 +120,7 @@ fn incident_spreads_its_emergencies_whatever_the_policy() {
 
         // The policy still decides whether other emergencies count the queue.
         let class = QueueClass::Emergency;
-        let wait = world.ledger.emergency_wait_seconds(ServiceId(0), 900, world.now, class);
+        let wait = world.ledger.emergency_wait_seconds(ServiceId(0), 900, world.now, class, None);
         assert_eq!(wait > 0, rule.is_none(), "{rule:?}");
     }
 }

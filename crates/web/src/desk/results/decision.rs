@@ -3,6 +3,7 @@
 
 use super::row::Listing;
 use super::{Results, passed_over, relaxed};
+use crate::components::pathway::render_plan;
 use crate::desk::comparison::Comparison;
 use crate::desk::pathways;
 use crate::request::error::PageError;
@@ -22,7 +23,7 @@ impl Results<'_> {
 
         Ok(html! {
             (pathways::render_warnings(context, request, &self.directory))
-            (pathways::render_plan(context, self.remedies.plan.as_ref()))
+            (render_plan(context, self.remedies.plan.as_ref()))
             @match found.candidates.first() {
                 Some(best) => (self.recommendation(&comparison, best)?),
                 None => (self.search_step()),

@@ -2,6 +2,7 @@
 
 use super::row::Listing;
 use super::{Results, relaxed};
+use crate::components::pathway::render_plan;
 use crate::components::{near, nearby_map};
 use crate::desk::comparison::Comparison;
 use crate::desk::{need, pathways};
@@ -21,7 +22,7 @@ impl Results<'_> {
         Ok(html! {
             (ui::optional(self.duplicate.as_ref()))
             (pathways::render_warnings(context, request, &self.directory))
-            (pathways::render_plan(context, self.remedies.plan.as_ref()))
+            (render_plan(context, self.remedies.plan.as_ref()))
             div.split.results {
                 div.column {
                     @if self.must_refer() { (self.referral_step()) }

@@ -4,9 +4,9 @@ use super::Results;
 use super::row::Listing;
 use crate::components::datetime::format_duration;
 use crate::components::pathway::capability_names;
+use crate::components::pathway::own_ward_notice;
 use crate::components::places;
 use crate::desk::comparison::{Comparison, Hospital};
-use crate::desk::pathways;
 use crate::referrals::ward_fit::Drawback;
 use crate::request::error::PageError;
 use crate::ui::{self, Facts, Notice, Recommendation, Tag};
@@ -166,6 +166,6 @@ impl Results<'_> {
         let treated = ward.treatment.iter().flat_map(|it| &it.capabilities);
         let needed = treated.chain(&self.request.need.capabilities);
 
-        Some(pathways::own_ward_notice(self.context, &self.origin, &ward.service, needed))
+        Some(own_ward_notice(self.context, &self.origin, &ward.service, needed))
     }
 }

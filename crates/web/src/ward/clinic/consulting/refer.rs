@@ -139,7 +139,8 @@ pub async fn confirmation(context: &RequestContext<'_>, id: u64) -> Html {
     let text = t!(context, "web-consulting-referred", id);
     let link = Button::link(t!(context, "web-ward-referral-id", id), referrals::url(id));
     let fetched = fetch_with_destination(context, id).await;
-    let Some((item, name)) = context.optional(t!("web-unavailable-referrals"), fetched) else {
+    let Some((item, origin, name)) = context.optional(t!("web-unavailable-referrals"), fetched)
+    else {
         return html! { (Notice::success(text).action(link)) };
     };
 
@@ -147,17 +148,23 @@ pub async fn confirmation(context: &RequestContext<'_>, id: u64) -> Html {
         Some(name) => Notice::success(t!(context, "web-consulting-destination", name)).advice(text),
         None => Notice::success(text),
     };
-    html! { (notice.action(link)) (pathway_answers::notices(context, &item)) }
+    html! {
+        (notice.action(link))
+        (pathway_answers::advice(context, &item, &origin))
+        (pathway_answers::notices(context, &item))
+    }
 }
 
+/// Returns a referral, the user's facility, and the name of the hospital that has a place for it.
 async fn fetch_with_destination(
     context: &RequestContext<'_>,
     id: u64,
-) -> Result<(v1::Referral, Option<String>), PageError> {
+) -> Result<(v1::Referral, v1::Facility, Option<String>), PageError> {
+    let origin = context.own_facility().await?;
     let view = ReferralView::without_details(referrals::fetch(context, id).await?);
     if !view.is_due() || view.item.alert != 0 {
-        return Ok((view.item, None));
+        return Ok((view.item, origin, None));
     }
     let name = context.facility(view.receiver()).await?.display_name;
-    Ok((view.item, Some(name)))
+    Ok((view.item, origin, Some(name)))
 }
