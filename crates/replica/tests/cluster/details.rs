@@ -321,7 +321,7 @@ async fn refer(world: &World, people: std::ops::Range<u32>) {
         Operation::RequestReferral(RequestReferral {
             origin: None,
             person: Some(person(number)),
-            need: need.clone(),
+            need,
             triage: None,
             suggested: None,
             known_at: AddedField(None),
