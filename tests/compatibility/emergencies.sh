@@ -31,7 +31,7 @@ END
 }
 
 diversion() {
-  local clues
+  local clues code
   for clues in "BSIMS00097$1" "BSIMS00096$1"; do
     {
       printf 'clues,clave_de_la_entidad,clave_del_municipio,nombre_de_la_unidad,'
@@ -41,7 +41,10 @@ diversion() {
     } >clues.csv
     cupo facility import clues.csv
     cupo facility confirm "$clues" bed-general --beds 20
-    ward cupo ward report "$clues" bed-general --free 19 --occupied 1
+    cupo facility add "$clues" bed-emergency --beds 20 --area emergency
+    for code in bed-general bed-emergency; do
+      ward cupo ward report "$clues" $code --free 19 --occupied 1
+    done
   done
 
   cupo facility capabilities "$clues"
@@ -55,10 +58,12 @@ diversion() {
 emergencies() {
   local id attachment
   local request=(referral request --origin CMIMS000215 --kind bed --triage red)
-  request+=(--near '24.14,-110.31' --ward "facilities/BSIMS00097$1/services/bed-general" --person)
-  at_origin cupo "${request[@]}" "$(patient "$1-BA")" --capability ct
-  id=$(at_origin named "${request[@]}" "$(patient "$1-BB")" --pathway heart-attack)
-  at_origin cupo referral redirect "$id" --ward "facilities/BSIMS00096$1/services/bed-general"
+  request+=(--near '24.14,-110.31' --person)
+  local ward=facilities/BSIMS00097$1/services/bed
+  at_origin cupo "${request[@]}" "$(patient "$1-BA")" --ward "$ward-general" --capability ct
+  id=$(at_origin named "${request[@]}" "$(patient "$1-BB")" --ward "$ward-emergency" \
+    --pathway heart-attack)
+  at_origin cupo referral redirect "$id" --ward "facilities/BSIMS00096$1/services/bed-emergency"
   at_origin cupo referral acknowledge "$id" --by-telephone
 
   printf '%s\n' 'text = Nota de ejemplo' 'diagnosis = Caso de ejemplo' 'substances = Ninguna' \

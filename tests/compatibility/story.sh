@@ -145,10 +145,11 @@ bookings() {
   id=$(desk value id booking create "$(tomorrow || echo "$slot-6")" --person "$person")
   ward cupo booking arrive "$id"
   ward cupo booking fulfil "$id"
-  local bed=(booking create $ours/bed-general-adult --person "$person" --triage red)
+  local bed=(booking create $ours/bed-general-adult --person "$person" --triage red --another)
   desk cupo "${bed[@]}" --arrival-seconds 5
   ward cupo booking no-show "$(desk value id "${bed[@]}")"
-  desk cupo booking create $ours/bed-labour --person "$person" --triage red --overcapacity 'sin otra cama'
+  desk cupo booking create $ours/bed-labour --person "$person" --triage red --another \
+    --overcapacity 'sin otra cama'
   id=$(desk value id "${bed[@]}")
   ward cupo booking arrive "$id"
 
