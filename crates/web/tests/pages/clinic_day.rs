@@ -83,7 +83,7 @@ fn doctor_answers_a_suggested_pathway_and_learns_the_hospital() {
         let id = doctor.click("Confirmar cita").query("changed");
         doctor.open(&format!("consultation?visit={id}")).click("Referir");
         doctor.fill("to", "emergency").fill("triage", "1").fill("reason", "Infarto en curso");
-        doctor.click("Enviar referencia").shows("El motivo sugiere").click(answer);
+        doctor.click("Enviar referencia").shows("el motivo sugiere").click(answer);
 
         let referral = world.referral(&doctor.query("referred"));
         if serial == 'B' {
