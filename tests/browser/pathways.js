@@ -163,7 +163,7 @@ export const pathwayTasks = {
 
     await desk.expand("Corregir la edad");
     await desk.page.fill("[name=reason]", "infarto y EVC");
-    await desk.submit();
+    await desk.activate("Enviar a la unidad que recibe");
     await desk.expectText("El nuevo motivo sugiere Código Cerebro");
     await desk.activate("Sí, activar Código Cerebro");
     assert.equal((await getReferral(demo, desk.id())).need.pathway, "PATHWAY_STROKE");

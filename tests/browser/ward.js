@@ -325,7 +325,7 @@ export const wardTasks = {
     for (const label of ["Cuidados intensivos", "Rojo"])
       await ward.page.getByLabel(label, { exact: true }).check();
     await ward.page.fill("[name=reason]", "Choque séptico");
-    await ward.submit();
+    await ward.activate("Pedir cama en otro hospital");
     const path = `referrals/${ward.id()}?consistency.linearizable=true`;
     const onward = async () => (await demo.call("operator", path)).referral;
     assert.equal((await onward()).stage, "REFERRAL_STAGE_ACCEPTED");
