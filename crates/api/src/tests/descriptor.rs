@@ -29,10 +29,8 @@ fn enums() -> Vec<EnumDescriptor> {
 }
 
 fn is_read(method: &MethodDescriptor) -> bool {
-    let verbs = [
-        "Assess", "Compare", "Get", "List", "Search", "LookUp", "Preview", "Prove", "Verify",
-        "WhoSaw",
-    ];
+    let verbs =
+        ["Compare", "Get", "List", "Search", "LookUp", "Preview", "Prove", "Verify", "WhoSaw"];
     verbs.iter().any(|verb| method.name().starts_with(verb))
 }
 
@@ -73,6 +71,8 @@ fn mutating_requests_have_request_id_and_author() {
         .filter(|m| m.name() != "ReportPresence")
         // Repeating it only issues another token, and a wrong clock must not prevent it.
         .filter(|m| m.name() != "RenewSession")
+        // It only previews how a request would be read, and returns no record.
+        .filter(|m| m.name() != "AssessNeed")
         .collect();
     assert_eq!(mutating.len(), 162);
     for method in mutating {
