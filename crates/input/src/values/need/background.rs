@@ -106,13 +106,14 @@ fn after_history(phrases: &[Phrase<'_>], index: usize) -> Vec<usize> {
     }
     let mut marked = with_linked_resources(phrases, first);
 
-    // Only a later complaint shows that the list does not end with the present illness.
     let is_item = |item: &&&[Phrase<'_>]| {
         item.iter().filter(|it| is_content(it) && !it.is_numeric()).count() <= ITEM_WORDS_MAX
             && !item.iter().any(|it| it.key == "CON")
             && !is_recent(item)
     };
     let listed: Vec<_> = items.iter().take_while(is_item).collect();
+
+    // The last item may be the present illness, unless the note introduces that after the list.
     let is_closed = phrases[first + length..end].iter().any(|it| it.has(Cue::Complaint));
     if is_closed && listed.len() >= LIST_ITEMS_MIN {
         marked.extend(first..first + listed.iter().map(|item| item.len()).sum::<usize>());
