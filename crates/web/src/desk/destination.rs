@@ -2,8 +2,7 @@
 
 use super::comparison::{Comparison, Hospital, SendForm};
 use super::{onset, referral};
-use crate::components::pathway::is_declared;
-use crate::components::pathway::own_ward_notice;
+use crate::components::pathway::{is_declared, own_ward_notice};
 use crate::components::{places, suspensions};
 use crate::referrals::{redirect_fields, ward_fit};
 use crate::request::calls::FacilityDirectory;
