@@ -15,7 +15,7 @@ pub fn check(restored: &Ledger, latest: &Ledger, events: &[Event]) -> Vec<String
     let mut problems = lost_restrictions(restored, latest);
 
     let items = restored.recovery_items(None);
-    let listed: Vec<_> = items.iter().filter_map(|item| item.changes.0.as_ref()).collect();
+    let listed: Vec<_> = items.iter().filter_map(|item| item.changes.as_ref()).collect();
     let topic_of = |event: &Event| RestoreRule::of(&event.kind).topic();
     for (topic, difference) in differences(restored, latest) {
         // cupo made this change by itself, or its caller was anonymous.
@@ -70,7 +70,7 @@ fn lost_restrictions(restored: &Ledger, latest: &Ledger) -> Vec<String> {
             lost.push(format!("service {id} no longer requires an order"));
         }
 
-        if let (Some(own), Some(newest)) = (&own.timetable.0, &newest.timetable.0) {
+        if let (Some(own), Some(newest)) = (&own.timetable, &newest.timetable) {
             let today = Day::from_moment(now);
             for closure in newest.schedule.all_closures().filter(|it| it.last >= today) {
                 if own.schedule.all_closures().all(|it| it != closure) {

@@ -37,7 +37,7 @@ fn length(wait: Wait, from: Moment, to: Moment) -> u64 {
 /// Returns the time of an event, or the one that its command states for an arrival.
 fn time_of(journal: &[Event], event: &Event) -> Moment {
     let stated = command_of(journal, event).find_map(|kind| match kind {
-        EventKind::Arrived { time, .. } => time.0,
+        EventKind::Arrived { time, .. } => *time,
         _ => None,
     });
     stated.unwrap_or(event.moment)
@@ -63,7 +63,7 @@ fn list_visits(ledger: &Ledger, journal: &[Event]) -> BTreeMap<u64, (u64, Option
         {
             let kind = ledger.service(service).expect("services are never removed").profile.kind;
             let is_local = matches!(kind, ServiceKind::Outpatient(_));
-            let length = u64::from(length_seconds.0.unwrap_or(3_600));
+            let length = u64::from(length_seconds.unwrap_or(3_600));
             let slot = (is_local, start.seconds(), commitment.0, service, event.facility, length);
             groups.entry(commitment.0 - u64::from(group.index)).or_default().push(slot);
         }
@@ -105,7 +105,7 @@ fn follows_pathway(ledger: &Ledger, need: &Need, history: &[(&Event, &ReferralEv
     }
 
     let is_minor = is_in_incident && !has_origin && !is_emergency;
-    need.pathway.0.is_some_and(|pathway| pathway != Pathway::Trauma || !is_minor)
+    need.pathway.is_some_and(|pathway| pathway != Pathway::Trauma || !is_minor)
 }
 
 /// Returns when each booking that first answered a referral was requested.
@@ -156,12 +156,12 @@ fn recount_referrals(
                 }
                 ReferralEvent::Requested { need, .. } => {
                     let current = ledger.pathway_rule(&need).map(|it| it.limit_seconds);
-                    limit = need.onset.0.and(current).or(limit).or(current);
+                    limit = need.onset.and(current).or(limit).or(current);
                     needs.push(need);
                 }
                 ReferralEvent::Decided { ref decision, .. } if arrived.is_none() => {
-                    treatment = decision.treatment.0.or(treatment);
-                    limit = decision.treatment.0.map(|it| it.limit_seconds).or(limit);
+                    treatment = decision.treatment.or(treatment);
+                    limit = decision.treatment.map(|it| it.limit_seconds).or(limit);
                 }
                 ReferralEvent::Closed { .. } => closed = Some(event.moment),
                 _ => {}
@@ -173,16 +173,16 @@ fn recount_referrals(
         } else if accepted.is_none() {
             waits.push((Wait::Appointment, None));
         }
-        let origin = origin.or(request.caller_facility.0);
+        let origin = origin.or(request.caller_facility);
         let since = request.moment;
         if needs.last().is_some_and(|need| follows_pathway(ledger, need, history)) {
-            let start = needs.last().and_then(|need| need.onset.0).unwrap_or(since);
+            let start = needs.last().and_then(|need| need.onset).unwrap_or(since);
             let end = arrived.map(|(event, _)| time_of(journal, event)).or(closed).unwrap_or(now);
             let is_late = limit.is_some_and(|it| end.seconds() > start.seconds() + u64::from(it));
             let is_primary = treatment.is_some_and(|it| it.tier == TreatmentTier::Primary);
             if let Some((event, _)) = arrived {
                 let could_treat = !command_of(journal, event).any(|kind| {
-                    matches!(kind, EventKind::Arrived { lacks_capability: AddedField(Some(_)), .. })
+                    matches!(kind, EventKind::Arrived { lacks_capability: Some(_), .. })
                 });
                 facts.push((
                     event.facility,
@@ -226,7 +226,7 @@ fn recount_appointments(ledger: &Ledger, journal: &[Event], now: Moment, facts: 
             } => {
                 slots.insert(*commitment, (*service, *start, *person));
                 booking = booked.then_some(*commitment);
-                is_imported = visit.0.as_ref().is_some_and(|flags| flags.import.is_some());
+                is_imported = visit.as_ref().is_some_and(|flags| flags.import.is_some());
             }
             EventKind::Booked { commitment, .. } => booking = Some(*commitment),
             EventKind::Schedule(ScheduleEvent::SeriesBooked { first, count, .. }) => {
@@ -239,7 +239,7 @@ fn recount_appointments(ledger: &Ledger, journal: &[Event], now: Moment, facts: 
                 served.remove(&later.0);
             }
             EventKind::Schedule(ScheduleEvent::Waiting { service, entry, has_visit }) => {
-                match has_visit.0 {
+                match has_visit {
                     Some(_) => listed.remove(&(*service, entry.person)),
                     None => listed.insert((*service, entry.person), (event.facility, entry.since)),
                 };

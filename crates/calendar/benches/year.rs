@@ -27,8 +27,8 @@ const WEEKDAY_MORNING_SHIFT: Shift = Shift {
     first: Day(0),
     last: Day::MAX,
     on_holidays: false,
-    quotas: AddedField(None),
-    practitioner: AddedField(None),
+    quotas: None,
+    practitioner: None,
 };
 
 fn apply(ledger: &mut Ledger, now: Moment, operation: Operation) {
@@ -55,7 +55,7 @@ fn ledger_with(facilities: u32) -> Ledger {
     apply(
         &mut ledger,
         NOW,
-        Operation::PutInstitution(PutInstitution { code, institution, expected: AddedField(None) }),
+        Operation::PutInstitution(PutInstitution { code, institution, expected: None }),
     );
     for number in 0..facilities {
         let room = |n| PutService::new(&format!("room-{n}"), ServiceKind::Outpatient(Specialty(n)));
@@ -78,9 +78,8 @@ fn next_operation(
     let border =
         if service.0.is_multiple_of(10) { Zone::parse("America/Tijuana").ok() } else { None };
     let calendar = border.unwrap_or(Zone::MEXICO_CITY).into();
-    let quotas =
-        |from, until| AddedField(sessions(schedule, calendar, from, until).expect("sessions"));
-    if let Some(current) = ledger.service(service).and_then(|record| record.timetable.0.as_ref()) {
+    let quotas = |from, until| sessions(schedule, calendar, from, until).expect("sessions");
+    if let Some(current) = ledger.service(service).and_then(|record| record.timetable.as_ref()) {
         let (horizon, shapes) =
             roll_horizon(schedule, calendar, now, &current.horizon).expect("hours");
         let version = current.version;
@@ -139,7 +138,7 @@ fn main() {
     let divisor: u32 = std::env::args().find_map(|argument| argument.parse().ok()).unwrap_or(1);
     let schedule_of =
         |shift, horizon_days| Schedule { shifts: vec![shift], horizon_days, ..Schedule::default() };
-    let quotas = AddedField(Some(Quotas { walk_in: 3, app: 6, ..Quotas::default() }));
+    let quotas = Some(Quotas { walk_in: 3, app: 6, ..Quotas::default() });
     let _ledgers = [
         measure("a year", 31_000 / divisor, &schedule_of(WEEKDAY_MORNING_SHIFT, 365), 0),
         measure("90 days", 2_700 / divisor, &schedule_of(WEEKDAY_MORNING_SHIFT, 90), 120),

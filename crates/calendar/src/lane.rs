@@ -20,7 +20,7 @@ impl ShiftGroup {
     /// ordered by staff number.
     pub fn from_schedule(schedule: &Schedule, by_practitioner: bool) -> Vec<Self> {
         let numbers =
-            schedule.shifts.iter().chain(&schedule.extras).map(|shift| shift.practitioner.0);
+            schedule.shifts.iter().chain(&schedule.extras).map(|shift| shift.practitioner);
         if !by_practitioner || numbers.clone().all(|number| number.is_none()) {
             return vec![Self::All];
         }
@@ -28,7 +28,7 @@ impl ShiftGroup {
     }
 
     pub fn contains(self, shift: &Shift) -> bool {
-        self == Self::All || self == Self::Practitioner(shift.practitioner.0)
+        self == Self::All || self == Self::Practitioner(shift.practitioner)
     }
 
     /// Returns whether the `extra` (one-off) session replaces the regular slots that this group of
@@ -41,9 +41,7 @@ impl ShiftGroup {
         extra: &Shift,
         regular: impl Iterator<Item = &'a Shift>,
     ) -> bool {
-        if self.contains(extra)
-            || self == Self::Practitioner(None)
-            || extra.practitioner.0.is_none()
+        if self.contains(extra) || self == Self::Practitioner(None) || extra.practitioner.is_none()
         {
             return true;
         }

@@ -16,8 +16,8 @@ use calendar::{LocalDate, official_holiday_on};
 use client::import::{BATCH_ROWS, import_batch, put_institutions};
 use client::{ClientError, Session};
 use ledger::model::{
-    AddedField, AgendaShape, Capability, DeclaredCapability, FacilityCapabilities, Level, Moment,
-    ServiceKind, Text,
+    AgendaShape, Capability, DeclaredCapability, FacilityCapabilities, Level, Moment, ServiceKind,
+    Text,
 };
 use ledger::operations::PutFacility;
 use output::progress;
@@ -165,9 +165,9 @@ pub(crate) fn establishments(country: SyntheticCountry) -> Vec<Establishment> {
         let profile = &mut establishment.record.profile;
         profile.name = Text::new(&name).expect("town names are short");
         // No real area code begins with a zero.
-        profile.telephone = AddedField(Text::new(&format!("000 {number:07}")).ok());
-        profile.address = AddedField(Text::new(&format!("Calle del Ejemplo {number}")).ok());
-        profile.capabilities = AddedField(sample_capabilities(profile.level));
+        profile.telephone = Text::new(&format!("000 {number:07}")).ok();
+        profile.address = Text::new(&format!("Calle del Ejemplo {number}")).ok();
+        profile.capabilities = sample_capabilities(profile.level);
     }
     establishments
 }

@@ -56,7 +56,7 @@ fn booking(day: Day, number: u64) -> Event {
         moment: day.start(),
         facility: None,
         author: None,
-        caller_facility: AddedField(None),
+        caller_facility: None,
         policy: None,
         kind: EventKind::Granted {
             commitment: CommitmentId(number),
@@ -72,10 +72,10 @@ fn booking(day: Day, number: u64) -> Event {
             transferred_from: None,
             overcapacity: false,
             reason: None,
-            sender: AddedField(None),
-            agreed: AddedField(None),
-            visit: AddedField(None),
-            length_seconds: AddedField(None),
+            sender: None,
+            agreed: None,
+            visit: None,
+            length_seconds: None,
         },
     }
 }
@@ -128,7 +128,7 @@ fn provided_visit(moment: Moment, number: u64) -> Event {
         provider,
         insurer: code(number + 1),
         start: moment,
-        zone: AddedField(None),
+        zone: None,
     };
     let kind = EventKind::Ended {
         commitment: CommitmentId(number),
@@ -137,8 +137,8 @@ fn provided_visit(moment: Moment, number: u64) -> Event {
         ending: Ending::Fulfilled,
         person: None,
         start: moment,
-        provided: AddedField(Some(care)),
-        time: AddedField(None),
+        provided: Some(care),
+        time: None,
     };
     Event { moment, kind, ..booking(FIRST, number) }
 }

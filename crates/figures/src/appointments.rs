@@ -73,7 +73,7 @@ impl Appointments {
             } => {
                 let patient = person.map(patient_key);
                 let slot = Slot { service: service.0, start: start.seconds(), patient };
-                if visit.0.as_ref().is_some_and(|flags| flags.import.is_some()) {
+                if visit.as_ref().is_some_and(|flags| flags.import.is_some()) {
                     // Nobody knows when the patient of an imported visit asked for it.
                     if let Some(patient) = patient {
                         self.leave(slot.service, patient);
@@ -104,7 +104,7 @@ impl Appointments {
                 booked.retain(|appointment| appointment.booking != successor.0);
             }
             EventKind::Schedule(ScheduleEvent::Waiting { service, entry, has_visit })
-                if has_visit.0.is_some() =>
+                if has_visit.is_some() =>
             {
                 self.leave(service.0, patient_key(entry.person));
             }

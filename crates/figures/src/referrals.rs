@@ -58,7 +58,7 @@ pub struct Progress {
 
 impl Progress {
     pub fn new(request: &Event) -> Self {
-        let origin = request.facility.or(request.caller_facility.0).map_or(NO_FACILITY, |id| id.0);
+        let origin = request.facility.or(request.caller_facility).map_or(NO_FACILITY, |id| id.0);
         Self { origin, requested: request.moment.seconds(), ..Self::default() }
     }
 
@@ -90,8 +90,8 @@ impl Progress {
                 if let NeedKind::Slot { specialty, .. } = need.kind {
                     self.specialty = Some(specialty.0.into());
                 }
-                self.pathway = need.pathway.0.map(|pathway| pathway as u32);
-                self.onset = need.onset.0.map(Moment::seconds);
+                self.pathway = need.pathway.map(|pathway| pathway as u32);
+                self.onset = need.onset.map(Moment::seconds);
                 if self.onset.is_some() || self.limit_seconds.is_none() {
                     self.limit_seconds = catalogue.pathway_limit(need).or(self.limit_seconds);
                 }
@@ -103,7 +103,7 @@ impl Progress {
                 self.is_emergency = levels.any(|level| catalogue.is_emergency(level));
             }
             ReferralEvent::Decided { decision, .. } if self.arrived.is_none() => {
-                if let Some(treatment) = decision.treatment.0 {
+                if let Some(treatment) = decision.treatment {
                     self.limit_seconds = Some(treatment.limit_seconds);
                     self.has_primary_treatment = treatment.tier == TreatmentTier::Primary;
                 }
@@ -218,7 +218,7 @@ fn arrival_facts(command: &[Event], booking: CommitmentId) -> (Option<Moment>, b
         if let EventKind::Arrived { commitment, lacks_capability, time, .. } = event.kind
             && commitment == booking
         {
-            return (time.0, lacks_capability.0.is_some());
+            return (time, lacks_capability.is_some());
         }
     }
     (None, false)

@@ -72,10 +72,10 @@ fn request_for(id: u64, pathway: Pathway) -> EventKind {
         near: None,
         level: Level::NotApplicable,
         sex: Sex::Female,
-        capabilities: AddedField(None),
-        pathway: AddedField(Some(pathway)),
-        onset: AddedField(None),
-        traits: AddedField(None),
+        capabilities: None,
+        pathway: Some(pathway),
+        onset: None,
+        traits: None,
     };
     referral(id, ReferralEvent::Requested { origin: Some(FacilityId(1)), need })
 }
@@ -85,7 +85,7 @@ fn decide(id: u64, tier: TreatmentTier) -> EventKind {
         tier,
         capabilities: CapabilitySet::default(),
         limit_seconds: 3_600,
-        door_seconds: AddedField(None),
+        door_seconds: None,
     };
     let decision = Arc::new(Decision {
         revision: Revision::ZERO,
@@ -94,9 +94,9 @@ fn decide(id: u64, tier: TreatmentTier) -> EventKind {
         emergency: true,
         rows: Vec::new(),
         excluded: Vec::new(),
-        radius_seconds: AddedField(None),
-        treatment: AddedField(Some(treatment)),
-        excluded_wards: AddedField(None),
+        radius_seconds: None,
+        treatment: Some(treatment),
+        excluded_wards: None,
     });
     referral(id, ReferralEvent::Decided { round: 0, offers: 1, widened: false, decision })
 }
@@ -105,12 +105,7 @@ fn advance(id: u64, stage: Stage) -> EventKind {
     let commitment = CommitmentId(id);
     referral(
         id,
-        ReferralEvent::Advanced {
-            stage,
-            commitment,
-            announced: Moment::ZERO,
-            arrived: AddedField(None),
-        },
+        ReferralEvent::Advanced { stage, commitment, announced: Moment::ZERO, arrived: None },
     )
 }
 
@@ -127,7 +122,7 @@ pub fn feed(recorder: &mut Recorder, journal: &[(u64, EventKind)]) {
             moment: at(*minute),
             facility: (!is_from_incident_site(kind)).then_some(FacilityId(1)),
             author: None,
-            caller_facility: AddedField(None),
+            caller_facility: None,
             policy: None,
             kind: kind.clone(),
         };
@@ -359,7 +354,7 @@ fn overlapping_suspensions_count_once_in_each_day() {
 #[test]
 fn pathway_is_missed_at_a_hospital_that_could_not_treat() {
     for (lacks, count) in [(None, 1), (Some(true), 0)] {
-        let lacks_capability = AddedField(lacks);
+        let lacks_capability = lacks;
         let journal = [
             (1, request(1)),
             (2, decide(1, TreatmentTier::Primary)),
@@ -369,7 +364,7 @@ fn pathway_is_missed_at_a_hospital_that_could_not_treat() {
                     commitment: CommitmentId(1),
                     crossing: None,
                     lacks_capability,
-                    time: AddedField(None),
+                    time: None,
                 },
             ),
             (3, advance(1, Stage::Arrived)),
@@ -385,8 +380,8 @@ fn arrival_recorded_afterwards_counts_at_its_own_time() {
         let arrived = EventKind::Arrived {
             commitment: CommitmentId(1),
             crossing: None,
-            lacks_capability: AddedField(None),
-            time: AddedField(time),
+            lacks_capability: None,
+            time,
         };
         let journal = [
             (1, request(1)),
@@ -418,10 +413,10 @@ pub fn book(minute: u64, slots: &[(u32, u64)]) -> Vec<(u64, EventKind)> {
         transferred_from: None,
         overcapacity: false,
         reason: None,
-        sender: AddedField(None),
-        agreed: AddedField(None),
-        visit: AddedField(None),
-        length_seconds: AddedField(Some(1_800)),
+        sender: None,
+        agreed: None,
+        visit: None,
+        length_seconds: Some(1_800),
     };
     (0..).zip(slots).map(|slot| (minute, grant(slot))).collect()
 }
@@ -435,8 +430,8 @@ fn end(id: u64, ending: Ending) -> EventKind {
         ending,
         person: None,
         start: at(0),
-        provided: AddedField(None),
-        time: AddedField(None),
+        provided: None,
+        time: None,
     }
 }
 
@@ -449,9 +444,8 @@ fn join_list(person: PersonId, has_visit: Option<bool>) -> EventKind {
         latest: Moment::MAX,
         offered: Vec::new(),
         hold: None,
-        hours: AddedField(None),
+        hours: None,
     };
-    let has_visit = AddedField(has_visit);
     EventKind::Schedule(ScheduleEvent::Waiting { service: ServiceId(1), entry, has_visit })
 }
 
@@ -512,7 +506,7 @@ fn long_visit_counts_once_in_a_journal_without_lengths() {
     let mut journal = book(0, &[(1, 600), (1, 660), (1, 900)]);
     for (_, event) in &mut journal {
         if let EventKind::Granted { length_seconds, .. } = event {
-            length_seconds.0 = None;
+            *length_seconds = None;
         }
     }
     assert_eq!(totals(&recorded(&journal), 0, 0).wait(Wait::Appointment, None).count, 2);

@@ -119,7 +119,7 @@ impl Visits {
                     is_remote: catalogue.is_remote(service),
                     start: start.seconds(),
                     ending: None,
-                    length_seconds: length_seconds.0.unwrap_or(ASSUMED_LENGTH_SECONDS),
+                    length_seconds: length_seconds.unwrap_or(ASSUMED_LENGTH_SECONDS),
                     is_provided: false,
                 });
                 return;

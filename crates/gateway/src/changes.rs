@@ -186,7 +186,7 @@ impl ChangeNotifier {
         let version = |name: String| {
             let version = self.gateway.replica.with_latest_view(|view| {
                 let ward = view.service(names::service(view, "", &name).ok()?)?.ward.as_ref()?;
-                let board = ward.board.0.as_ref().map(Prehashed::hash);
+                let board = ward.board.as_ref().map(Prehashed::hash);
                 Some((board, ward.last_heard, ward.available(), ward.live.len()))
             });
             Some((name, version?))

@@ -69,7 +69,7 @@ fn fields(operation: &mut Operation) -> Option<(Subject, Vec<&mut dyn Field>)> {
         }
         Operation::UndoReferralDeath(it) => (Subject::Referral(it.referral), vec![&mut it.mistake]),
         Operation::BookStudy(it) => {
-            let order = Arc::make_mut(it.order.0.as_mut()?);
+            let order = Arc::make_mut(it.order.as_mut()?);
             (Subject::Person(it.person), vec![&mut order.examination, &mut order.reason])
         }
         Operation::Correct(it) => (Subject::Booking(it.commitment), vec![&mut it.reason]),

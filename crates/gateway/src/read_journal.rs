@@ -272,7 +272,7 @@ impl GatewayState {
         // representative, so that the ledger cannot reject it because either has expired.
         for record in &mut records {
             record.not_after = Moment::ZERO;
-            record.caller.representative.0 = None;
+            record.caller.representative = None;
         }
         if !self.accepts_requests() {
             let key = |record: &Command| (record.author, ledger::record_hash(0, &record.operation));

@@ -19,7 +19,7 @@ use api::free_text::Decryptor;
 use api::v1::ErrorReason;
 use api::{FieldError, InputError, MutatingRequest, Problem, names, time, v1};
 use ledger::model::{
-    AddedField, CallerContext, Clues, CommitmentId, Feature, Moment, PersonId, RequestId, Revision,
+    CallerContext, Clues, CommitmentId, Feature, Moment, PersonId, RequestId, Revision,
 };
 use ledger::{Applied, Command, Done, Operation, Outcome, Rejection, View};
 use replica::{Clock, Consistency, Instant, Priority, Replica, Role};
@@ -144,10 +144,10 @@ impl GatewayState {
             let resolve = |code: &Clues| view.resolve_clues(code).ok_or_else(|| unknown(code));
             let facility = facility.as_ref().map(resolve).transpose()?;
             Ok(CallerContext {
-                facility: AddedField(facility),
-                person: AddedField(person),
-                representative: AddedField(call.caller.representative),
-                session: AddedField(call.caller.citizen_session(view)),
+                facility,
+                person,
+                representative: call.caller.representative,
+                session: call.caller.citizen_session(view),
             })
         })
     }

@@ -7,17 +7,18 @@ use proc_macro2::TokenStream;
 use quote::{format_ident, quote};
 use syn::{Data, DataEnum, DeriveInput, Error, Fields, parse_macro_input, parse_quote};
 
-/// Derives `RequiredLevel`: the highest level among a value's fields. `#[level(Feature)]` declares
-/// the feature that introduced a variant or an `AddedField`.
-#[proc_macro_derive(RequiredLevel, attributes(level))]
+/// Derives `RequiredLevel`: the highest level among a value's fields. `#[level(Feature)]` names the
+/// feature that introduced a variant, and `#[added(Feature)]` the one that introduced a field.
+#[proc_macro_derive(RequiredLevel, attributes(level, added))]
 pub fn derive_required_level(input: proc_macro::TokenStream) -> proc_macro::TokenStream {
     let input = parse_macro_input!(input as DeriveInput);
     required_level::derive(&input).unwrap_or_else(Error::into_compile_error).into()
 }
 
 /// Derives `Digestible`. The generated code feeds the digester an enum's discriminant (if the enum
-/// has several variants), then the fields in declaration order.
-#[proc_macro_derive(Digestible)]
+/// has several variants), then the fields in declaration order. A field that is marked
+/// `#[added]` feeds nothing while it is unset.
+#[proc_macro_derive(Digestible, attributes(added))]
 pub fn derive_digestible(input: proc_macro::TokenStream) -> proc_macro::TokenStream {
     let DeriveInput { ident, mut generics, data, .. } = parse_macro_input!(input);
     let arms = match &data {
@@ -65,10 +66,17 @@ fn match_arm(path: &TokenStream, fields: &Fields, tag: Option<TokenStream>) -> T
     let members = fields.members();
     let bindings: Vec<_> = (0..fields.len()).map(|index| format_ident!("field_{index}")).collect();
     let tag = tag.into_iter();
+    let feeds = fields.iter().zip(&bindings).map(|(field, binding)| {
+        if field.attrs.iter().any(|attribute| attribute.path().is_ident("added")) {
+            quote!(digester.added(#binding))
+        } else {
+            quote!(crate::digest::Digestible::feed(#binding, digester))
+        }
+    });
     quote! {
         #path { #(#members: #bindings),* } => {
             #(digester.word(#tag);)*
-            #(crate::digest::Digestible::feed(#bindings, digester);)*
+            #(#feeds;)*
         }
     }
 }

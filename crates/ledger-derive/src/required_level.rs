@@ -31,14 +31,14 @@ pub(crate) fn derive(input: &DeriveInput) -> Result<TokenStream> {
 }
 
 fn match_arm(path: &TokenStream, attributes: &[Attribute], fields: &Fields) -> Result<TokenStream> {
-    let feature = declared_feature(attributes)?.unwrap_or_else(|| format_ident!("Base"));
+    let feature = declared_feature(attributes, "level")?.unwrap_or_else(|| format_ident!("Base"));
     let members = fields.members();
     let bindings: Vec<_> = (0..fields.len()).map(|index| format_ident!("field_{index}")).collect();
     let mut levels = Vec::new();
     for (field, binding) in fields.iter().zip(&bindings) {
-        levels.push(match declared_feature(&field.attrs)? {
+        levels.push(match declared_feature(&field.attrs, "added")? {
             Some(feature) => quote! {
-                crate::model::AddedField::level_if_set(#binding, crate::model::Feature::#feature)
+                crate::model::level_if_set(#binding, crate::model::Feature::#feature)
             },
             None => quote!(crate::model::RequiredLevel::required_level(#binding)),
         });
@@ -50,7 +50,7 @@ fn match_arm(path: &TokenStream, attributes: &[Attribute], fields: &Fields) -> R
     })
 }
 
-fn declared_feature(attributes: &[Attribute]) -> Result<Option<Ident>> {
-    let attribute = attributes.iter().find(|attribute| attribute.path().is_ident("level"));
+fn declared_feature(attributes: &[Attribute], name: &str) -> Result<Option<Ident>> {
+    let attribute = attributes.iter().find(|attribute| attribute.path().is_ident(name));
     attribute.map(Attribute::parse_args).transpose()
 }

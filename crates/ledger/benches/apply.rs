@@ -43,7 +43,7 @@ impl SyntheticCountry {
         country.apply(vec![Operation::PutInstitution(PutInstitution {
             code,
             institution,
-            expected: AddedField(None),
+            expected: None,
         })]);
         country.apply((0..facilities).map(facility).collect());
         let before = resident_bytes();
@@ -117,11 +117,11 @@ impl SyntheticCountry {
             person: NonZeroU128::new(u128::from(self.random(u64::MAX)) << 64 | 1).map(PersonId),
             triage: None,
             request_consent: false,
-            allow_conflict: AddedField(None),
+            allow_conflict: None,
             overcapacity: None,
-            agreed: AddedField(None),
-            visit: AddedField(None),
-            summary: AddedField(None),
+            agreed: None,
+            visit: None,
+            summary: None,
         })
     }
 

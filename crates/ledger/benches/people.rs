@@ -36,7 +36,7 @@ impl PeopleBench {
             Operation::PutInstitution(PutInstitution {
                 code: institution(code),
                 institution: Institution::with_name(name),
-                expected: AddedField(None),
+                expected: None,
             })
         });
         register.apply(institutions.into());
@@ -115,14 +115,14 @@ impl PeopleBench {
             order_roles: Roles(16),
             credential_days: 3_652,
             journal_days: JournalDays(0),
-            capabilities: AddedField(None),
-            pathways: AddedField(None),
-            ended_consent_days: AddedField(None),
-            enforce_jobs: AddedField(None),
-            overdue_seconds: AddedField(None),
-            evidence: AddedField(None),
-            feeders: AddedField(None),
-            details_days: AddedField(None),
+            capabilities: None,
+            pathways: None,
+            ended_consent_days: None,
+            enforce_jobs: None,
+            overdue_seconds: None,
+            evidence: None,
+            feeders: None,
+            details_days: None,
             cohorts: Vec::new(),
             routing: Routing::standard(),
             referral: ReferralTimes::standard().into(),
@@ -145,7 +145,7 @@ impl PeopleBench {
                 scope,
                 channel,
                 witness,
-                evidence: AddedField(None),
+                evidence: None,
             })
         };
         self.apply((0..consents).map(grant).collect());
@@ -196,11 +196,11 @@ impl PeopleBench {
                 person: number.map(person),
                 triage: None,
                 request_consent: false,
-                allow_conflict: AddedField(None),
+                allow_conflict: None,
                 overcapacity: None,
-                agreed: AddedField(None),
-                visit: AddedField(None),
-                summary: AddedField(None),
+                agreed: None,
+                visit: None,
+                summary: None,
             }))
         };
         let commands: Vec<Command> = (0..COMMANDS_PER_BATCH).map(|_| hold()).collect();

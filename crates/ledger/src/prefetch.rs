@@ -84,7 +84,7 @@ impl State {
 /// Prefetches what a scan for these agendas' free slots reads: their sessions and counts.
 fn prefetch_slots<'a>(agendas: impl Iterator<Item = &'a Agenda>) {
     for agenda in agendas {
-        agenda.sessions.0.as_deref().into_iter().for_each(hint);
+        agenda.sessions.as_deref().into_iter().for_each(hint);
         agenda.taken.prefetch();
     }
 }

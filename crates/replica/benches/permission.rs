@@ -6,10 +6,10 @@
 //! `cargo bench -p replica --bench permission`; set `CUPO_BENCH_DIR` to choose the directory.
 
 use ledger::model::{
-    Actions, AddedField, AgendaId, AgendaShape, Author, BasisKind, Channel, Coverage, Day,
-    Disposition, Institution, InstitutionCode, JournalDays, Link, Moment, PersonId, Place, Policy,
-    Purposes, ReferralTimes, RequestId, Role, Roles, Routing, Rule, Scope, ServiceId, ServiceKind,
-    SlotId, Specialty, Text, Triage,
+    Actions, AgendaId, AgendaShape, Author, BasisKind, Channel, Coverage, Day, Disposition,
+    Institution, InstitutionCode, JournalDays, Link, Moment, PersonId, Place, Policy, Purposes,
+    ReferralTimes, RequestId, Role, Roles, Routing, Rule, Scope, ServiceId, ServiceKind, SlotId,
+    Specialty, Text, Triage,
 };
 use ledger::operations::{
     AffiliationLine, FeedAffiliations, GrantConsent, Hold, HoldItem, HoldOrBook, PublishAgenda,
@@ -178,11 +178,11 @@ fn booking(provider: Provider) -> Operation {
         person: Some(person(random() % PERSON_COUNT)),
         triage: None,
         request_consent: false,
-        allow_conflict: AddedField(None),
+        allow_conflict: None,
         overcapacity: None,
-        agreed: AddedField(None),
-        visit: AddedField(None),
-        summary: AddedField(None),
+        agreed: None,
+        visit: None,
+        summary: None,
     })
 }
 
@@ -197,7 +197,7 @@ async fn bootstrap(node: &Replica) {
         Operation::PutInstitution(PutInstitution {
             code: institution_code(code),
             institution,
-            expected: AddedField(None),
+            expected: None,
         })
     };
     apply_all(node, vec![put("IMS"), put("IMB")]).await;
@@ -244,7 +244,7 @@ async fn bootstrap(node: &Replica) {
             scope,
             channel,
             witness,
-            evidence: AddedField(None),
+            evidence: None,
         })
     };
     apply_all(node, (0..PERSON_COUNT).map(grant).collect()).await;
@@ -271,14 +271,14 @@ fn policy() -> Policy {
         order_roles: Roles(16),
         credential_days: 3_652,
         journal_days: JournalDays(0),
-        capabilities: AddedField(None),
-        pathways: AddedField(None),
-        ended_consent_days: AddedField(None),
-        enforce_jobs: AddedField(None),
-        overdue_seconds: AddedField(None),
-        evidence: AddedField(None),
-        feeders: AddedField(None),
-        details_days: AddedField(None),
+        capabilities: None,
+        pathways: None,
+        ended_consent_days: None,
+        enforce_jobs: None,
+        overdue_seconds: None,
+        evidence: None,
+        feeders: None,
+        details_days: None,
         cohorts: Vec::new(),
         routing: Routing::standard(),
         referral: ReferralTimes::standard().into(),

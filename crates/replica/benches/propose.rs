@@ -80,7 +80,7 @@ fn command() -> Command {
     let operation = Operation::PutInstitution(PutInstitution {
         code,
         institution: Institution::with_name(name),
-        expected: ledger::model::AddedField(None),
+        expected: None,
     });
     Command { request: RequestId::Unique(uuid), ..Command::without_request_id(operation) }
 }

@@ -2,9 +2,9 @@
 //! and bookings.
 
 use ledger::model::{
-    AddedField, AgendaId, AgendaShape, Author, BedArea, BedCount, BedType, CommitmentId,
-    Institution, InstitutionCode, Moment, PersonId, Place, RequestId, Role, ServiceId, ServiceKind,
-    SlotId, Specialty, Text,
+    AgendaId, AgendaShape, Author, BedArea, BedCount, BedType, CommitmentId, Institution,
+    InstitutionCode, Moment, PersonId, Place, RequestId, Role, ServiceId, ServiceKind, SlotId,
+    Specialty, Text,
 };
 use ledger::operations::{
     Cancel, Hold, HoldItem, HoldOrBook, PublishAgenda, PutFacility, PutInstitution, PutService,
@@ -47,7 +47,7 @@ impl SyntheticCountry {
         country.apply_operations([Operation::PutInstitution(PutInstitution {
             code,
             institution,
-            expected: AddedField(None),
+            expected: None,
         })]);
         country.apply_operations((0..facilities).map(facility_operation));
         country.apply_operations((0..facilities).map(|number| ward_report_operation(2 * number)));
@@ -114,11 +114,11 @@ impl SyntheticCountry {
                 person: NonZeroU128::new(person).map(PersonId),
                 triage: None,
                 request_consent: false,
-                allow_conflict: AddedField(None),
+                allow_conflict: None,
                 overcapacity: None,
-                agreed: AddedField(None),
-                visit: AddedField(None),
-                summary: AddedField(None),
+                agreed: None,
+                visit: None,
+                summary: None,
             }))
         }
     }
@@ -170,8 +170,8 @@ fn ward_report_operation(service: u32) -> Operation {
         available: 100,
         accounted_through: 0,
         exceptions: Vec::new(),
-        counted: AddedField(None),
-        board: AddedField(None),
+        counted: None,
+        board: None,
     })
 }
 

@@ -63,11 +63,7 @@ fn country(people: u32) -> Ledger {
         let institution = Institution::with_name(Text::new("Sample").expect("short"));
         apply(
             &mut ledger,
-            [Operation::PutInstitution(PutInstitution {
-                code,
-                institution,
-                expected: AddedField(None),
-            })],
+            [Operation::PutInstitution(PutInstitution { code, institution, expected: None })],
         );
     }
     let shape = AgendaShape {
@@ -168,11 +164,11 @@ fn book(ledger: &mut Ledger, people: u32, rng: &mut SeededRng) -> Duration {
                 person: Some(person(number)),
                 triage: None,
                 request_consent: false,
-                allow_conflict: AddedField(Some(true)),
+                allow_conflict: Some(true),
                 overcapacity: None,
-                agreed: AddedField(None),
-                visit: AddedField(None),
-                summary: AddedField(None),
+                agreed: None,
+                visit: None,
+                summary: None,
             })
         })
         .collect();

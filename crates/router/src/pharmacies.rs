@@ -144,11 +144,7 @@ mod tests {
         apply(Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }));
         let code = InstitutionCode::parse("IMB").expect("a valid code");
         let institution = Institution::with_name(Text::new("Sample").expect("short"));
-        apply(Operation::PutInstitution(PutInstitution {
-            code,
-            institution,
-            expected: ledger::model::AddedField(None),
-        }));
+        apply(Operation::PutInstitution(PutInstitution { code, institution, expected: None }));
         let name = Text::new("Sample").expect("short");
         let medicines = vec![Medicine { clave: Clave(1), name, group: 4 }];
         apply(Operation::PutMedicines(PutMedicines { medicines }));

@@ -6,7 +6,7 @@ use super::services;
 use super::site::{Site, choose_site, town_count};
 use calendar::{WeeklyPattern, Zone, zone_of_municipality};
 use ledger::model::{
-    AddedField, Alias, Clues, FacilityProfile, InstitutionCode, Level, Moment, ServiceCode, Text,
+    Alias, Clues, FacilityProfile, InstitutionCode, Level, Moment, ServiceCode, Text,
 };
 use ledger::operations::PutFacility;
 
@@ -89,9 +89,9 @@ impl SyntheticCountry {
             position: site.position,
             municipality: site.municipality,
             zone: Text::new(zone.name()).expect("time zone names are short"),
-            telephone: AddedField(None),
-            address: AddedField(None),
-            capabilities: AddedField(None),
+            telephone: None,
+            address: None,
+            capabilities: None,
         };
         Establishment {
             record: PutFacility { clues, aliases, profile, services: offered.services },

@@ -128,7 +128,7 @@ mod tests {
             Operation::PutInstitution(PutInstitution {
                 code,
                 institution: Institution::with_name(name),
-                expected: ledger::model::AddedField(None),
+                expected: None,
             }),
             Operation::PutFacility(clinic),
         ];

@@ -6,7 +6,7 @@
 use crate::limits::ROUTINE_NOTICE_SECONDS;
 use calendar::schedule::Calendar;
 use ledger::View;
-use ledger::model::{Acceptance, AddedField, Moment, NeedKind, Place, Referral, Service, SlotId};
+use ledger::model::{Acceptance, Moment, NeedKind, Place, Referral, Service, SlotId};
 use ledger::operations::{AnswerDeadlines, Offering};
 use std::sync::Arc;
 
@@ -46,7 +46,7 @@ pub fn schedule_routine_offer(
         offering.candidates.iter().map(|it| schedule(it).unwrap_or((*it, Moment::ZERO)));
     let (candidates, by_candidate) = scheduled.unzip();
     offering.candidates = candidates;
-    offering.deadlines = AddedField(Some(Arc::new(AnswerDeadlines { by_candidate })));
+    offering.deadlines = Some(Arc::new(AnswerDeadlines { by_candidate }));
 }
 
 /// For each of a service's agendas, returns the free slots that start in `from..until`, in order.

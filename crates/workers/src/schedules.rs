@@ -13,9 +13,7 @@ use crate::scanner::ScanWorker;
 use api::names;
 use calendar::Zone;
 use calendar::schedule::{Calendar, SlotLayout};
-use ledger::model::{
-    AddedField, Booker, Feature, Moment, Place, Service, ServiceId, SlotId, WaitingEntry,
-};
+use ledger::model::{Booker, Feature, Moment, Place, Service, ServiceId, SlotId, WaitingEntry};
 use ledger::operations::{LeaveWaiting, OfferPlace, RollSchedule};
 use ledger::{Operation, View};
 use std::error::Error;
@@ -74,7 +72,7 @@ fn extend_schedule(
     service: &Service,
     now: Moment,
 ) -> Result<Option<Operation>, Box<dyn Error>> {
-    let due = service.timetable.0.as_ref().filter(|timetable| timetable.horizon.next <= now);
+    let due = service.timetable.as_ref().filter(|timetable| timetable.horizon.next <= now);
     let Some(timetable) = due else { return Ok(None) };
     let zone = zone_of(view, service).ok_or("the facility's time zone is unknown")?;
     let calendar = Calendar { zone, holidays: view.holidays_at(service.facility) };
@@ -93,8 +91,8 @@ fn extend_schedule(
         version: timetable.version,
         horizon: layout.horizon,
         shapes: layout.shapes,
-        sessions: AddedField(sessions),
-        practitioners: AddedField(layout.practitioners),
+        sessions,
+        practitioners: layout.practitioners,
     })))
 }
 
@@ -229,7 +227,7 @@ mod tests {
             Operation::PutInstitution(PutInstitution {
                 code,
                 institution: Institution::with_name(name),
-                expected: AddedField(None),
+                expected: None,
             }),
             Operation::PutFacility(clinic),
             Operation::PublishAgenda(PublishAgenda {

@@ -99,7 +99,7 @@ mod tests {
         let put = Operation::PutInstitution(PutInstitution {
             code: InstitutionCode::parse("IMS").unwrap(),
             institution: Institution::with_name(Text::new("Sample").unwrap()),
-            expected: ledger::model::AddedField(None),
+            expected: None,
         });
         let now = Moment::from_seconds(1_800_000_000);
         ledger.apply(now, &[Command::without_request_id(put)], &mut Vec::new());

@@ -157,7 +157,7 @@ impl Counters {
     ) {
         if let ReferralEvent::Requested { need, .. } = referral_event {
             let home = person.and_then(|person| self.home_institutions.remove(&person));
-            let origin = view.referral(id).and_then(|referral| referral.known_at.0);
+            let origin = view.referral(id).and_then(|referral| referral.known_at);
             let from = origin.and_then(|origin| view.facility(origin));
             let state = from.and_then(|from| state_of_municipality(from.profile.municipality));
             let kind = need.kind;

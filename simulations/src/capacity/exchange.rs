@@ -2,8 +2,8 @@
 //! care at another institution.
 
 use ledger::model::{
-    Action, Actions, AddedField, BasisKind, Disposition, JournalDays, Moment, Policy, Purposes,
-    ReferralTimes, Role, Roles, Routing, Rule, Text, Triage,
+    Action, Actions, BasisKind, Disposition, JournalDays, Moment, Policy, Purposes, ReferralTimes,
+    Role, Roles, Routing, Rule, Text, Triage,
 };
 use std::fmt;
 
@@ -80,14 +80,14 @@ impl ExchangeMode {
             routing: Routing::standard(),
             referral: ReferralTimes::standard().into(),
             journal_days: JournalDays(0),
-            capabilities: AddedField(None),
-            pathways: AddedField(None),
-            ended_consent_days: AddedField(None),
-            enforce_jobs: AddedField(None),
-            overdue_seconds: AddedField(None),
-            evidence: AddedField(None),
-            feeders: AddedField(None),
-            details_days: AddedField(None),
+            capabilities: None,
+            pathways: None,
+            ended_consent_days: None,
+            enforce_jobs: None,
+            overdue_seconds: None,
+            evidence: None,
+            feeders: None,
+            details_days: None,
         }
     }
 }

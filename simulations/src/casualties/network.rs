@@ -3,9 +3,9 @@
 use super::{City, Options};
 use crate::capacity::ExchangeMode;
 use ledger::model::{
-    AddedField, AgeGroup, Author, BedArea, BedCount, BedType, FacilityId, FeatureLevel,
-    Institution, Level, Moment, Need, NeedKind, Position, QueueRule, ReferralId, Role, ServiceId,
-    ServiceKind, Sex, Text, Triage,
+    AgeGroup, Author, BedArea, BedCount, BedType, FacilityId, FeatureLevel, Institution, Level,
+    Moment, Need, NeedKind, Position, QueueRule, ReferralId, Role, ServiceId, ServiceKind, Sex,
+    Text, Triage,
 };
 use ledger::operations::{
     ConfirmCapacity, InitialOffering, PutFacility, PutInstitution, PutPolicy, PutService,
@@ -34,9 +34,8 @@ impl Network {
     pub fn new(city: &City, options: &Options, queues: Option<QueueRule>) -> Result<Self, String> {
         let mut policy = ExchangeMode::policy();
         policy.person_required = Moment::MAX;
-        policy.routing.queues = AddedField(
-            queues.or(Some(QueueRule { disabled: AddedField(Some(true)), ..QueueRule::DEFAULT })),
-        );
+        policy.routing.queues =
+            queues.or(Some(QueueRule { disabled: Some(true), ..QueueRule::DEFAULT }));
         let mut ledger = Ledger::new(INCARNATION);
         apply(&mut ledger, Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }))?;
         apply(&mut ledger, Operation::PutPolicy(PutPolicy { replaces: None, policy }))?;
@@ -54,11 +53,7 @@ impl Network {
             let rate = hospital.teams() * 60 / options.treatment_minutes;
             let rate = u8::try_from(rate).unwrap_or(u8::MAX);
             for operation in [
-                Operation::PutInstitution(PutInstitution {
-                    code,
-                    institution,
-                    expected: AddedField(None),
-                }),
+                Operation::PutInstitution(PutInstitution { code, institution, expected: None }),
                 Operation::PutFacility(put),
                 Operation::ConfirmCapacity(ConfirmCapacity { service, beds }),
                 Operation::Report(free_beds_report(service, beds)),
@@ -91,10 +86,10 @@ impl Network {
             need: need(site),
             triage: Some(Triage::Red),
             suggested: None,
-            known_at: AddedField(None),
+            known_at: None,
             initial_offering: InitialOffering::default(),
-            summary: AddedField(None),
-            allow_conflict: AddedField(None),
+            summary: None,
+            allow_conflict: None,
         };
         for _ in 0..bursts {
             request.initial_offering =
@@ -139,8 +134,8 @@ fn free_beds_report(service: ServiceId, beds: u32) -> Report {
         available: beds,
         accounted_through: 0,
         exceptions: Vec::new(),
-        counted: AddedField(None),
-        board: AddedField(None),
+        counted: None,
+        board: None,
     }
 }
 
@@ -152,9 +147,9 @@ fn need(site: Position) -> Need {
         near: Some(site),
         level: Level::NotApplicable,
         sex: Sex::Any,
-        capabilities: AddedField(None),
-        pathway: AddedField(None),
-        onset: AddedField(None),
-        traits: AddedField(None),
+        capabilities: None,
+        pathway: None,
+        onset: None,
+        traits: None,
     }
 }

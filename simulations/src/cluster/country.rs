@@ -31,7 +31,7 @@ pub fn bootstrap_commands(level: FeatureLevel) -> Vec<Command> {
         operations.push(Operation::PutInstitution(PutInstitution {
             code,
             institution,
-            expected: ledger::model::AddedField(None),
+            expected: None,
         }));
     }
     operations.extend((0..FACILITY_COUNT).map(|number| put_facility(number, institution(number))));

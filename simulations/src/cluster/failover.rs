@@ -166,11 +166,11 @@ async fn run_desk(number: u32, mesh: Arc<Mesh>, tracker: DowntimeTracker, mut rn
                 person: None,
                 triage: None,
                 request_consent: false,
-                allow_conflict: ledger::model::AddedField(None),
+                allow_conflict: None,
                 overcapacity: None,
-                agreed: ledger::model::AddedField(None),
-                visit: ledger::model::AddedField(None),
-                summary: ledger::model::AddedField(None),
+                agreed: None,
+                visit: None,
+                summary: None,
             }),
         };
         request_count += 1;

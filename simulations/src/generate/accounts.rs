@@ -3,8 +3,8 @@
 use super::draft::CommandDraft;
 use ledger::Operation;
 use ledger::model::{
-    AccountId, AccountProfile, AddedField, DisplayName, Encrypted, Job, Permission,
-    PermissionReason, Permissions, Revision, Role, Text, Username,
+    AccountId, AccountProfile, DisplayName, Encrypted, Job, Permission, PermissionReason,
+    Permissions, Revision, Role, Text, Username,
 };
 use ledger::operations::{
     AcceptInvitation, EndTakenPermission, InviteAccount, RecordSignInFailure, ReinviteAccount,
@@ -69,7 +69,7 @@ impl CommandDraft<'_> {
 
     fn invite_account(&mut self, account: AccountId) -> Operation {
         let existing = self.model.accounts.get(&account).map(|found| found.profile.clone());
-        let job = AddedField(self.account_job());
+        let job = self.account_job();
         let profile = match existing {
             Some(profile) if self.rng.once_in(2) => AccountProfile { job, ..profile },
             _ => AccountProfile {

@@ -8,8 +8,8 @@ use ledger::limits::{
     ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, HOLD_ITEMS_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN,
 };
 use ledger::model::{
-    AddedField, CommitmentId, Ending, Feature, Moment, PersonId, Place, RankedCandidate, Revision,
-    Status, Triage,
+    CommitmentId, Ending, Feature, Moment, PersonId, Place, RankedCandidate, Revision, Status,
+    Triage,
 };
 use ledger::operations::{
     Arrive, Cancel, Confirm, Correct, Discharge, Dispute, Exchange, Extend, Fulfil, Hold, HoldItem,
@@ -38,15 +38,11 @@ impl CommandDraft<'_> {
             overcapacity: over_capacity.then(|| self.reason()),
             triage: self.triage(),
             request_consent: self.rng.once_in(4),
-            allow_conflict: AddedField(
-                (self.model.level.0 > 3 && self.rng.once_in(2)).then_some(true),
-            ),
-            agreed: AddedField(
-                (self.model.level.supports(Feature::DirectTransfers) && self.rng.once_in(6))
-                    .then_some(self.model.moment),
-            ),
+            allow_conflict: (self.model.level.0 > 3 && self.rng.once_in(2)).then_some(true),
+            agreed: (self.model.level.supports(Feature::DirectTransfers) && self.rng.once_in(6))
+                .then_some(self.model.moment),
             summary: self.initial_summary(),
-            visit: AddedField(None),
+            visit: None,
         })
     }
 
@@ -127,7 +123,7 @@ impl CommandDraft<'_> {
         let mut arrive = Arrive::now(self.pick_commitment(is_booked));
         if self.model.level.0 >= 11 && self.rng.once_in(6) {
             let ago = self.rng.one_of([1, 200, 4_000]);
-            arrive.time.0 = Some(Moment::from_seconds(self.now.seconds().saturating_sub(ago)));
+            arrive.time = Some(Moment::from_seconds(self.now.seconds().saturating_sub(ago)));
         }
         Operation::Arrive(arrive)
     }
@@ -138,7 +134,7 @@ impl CommandDraft<'_> {
         let mut discharge = Discharge::now(commitment);
         if self.model.level.0 >= 12 && self.rng.once_in(4) {
             let ago = self.rng.one_of([1, 200, 4_000, 400_000]);
-            discharge.time.0 = Some(Moment::from_seconds(self.now.seconds().saturating_sub(ago)));
+            discharge.time = Some(Moment::from_seconds(self.now.seconds().saturating_sub(ago)));
         }
         Operation::Discharge(discharge)
     }
@@ -168,13 +164,13 @@ impl CommandDraft<'_> {
             Place::Slot(_) => None,
         });
         let is_supported = self.model.level.supports(Feature::TransferTravel);
-        let routes = AddedField(is_supported.then(|| Routes { rows: rows.collect() }));
+        let routes = is_supported.then(|| Routes { rows: rows.collect() });
         Operation::Transfer(Transfer {
             commitment,
             candidates,
             arrival_seconds,
             routes,
-            options: AddedField(None),
+            options: None,
         })
     }
 

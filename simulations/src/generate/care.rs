@@ -4,11 +4,11 @@ use super::Entry;
 use super::draft::CommandDraft;
 use super::policies::permissive_rule;
 use ledger::model::{
-    AddedField, AttachmentId, AttachmentParent, Audience, Author, BasisKind, Channel, Clave, Day,
-    DocumentId, DocumentKind, DocumentRequestId, DocumentSource, Encrypted, Ending, FacilityId,
-    Feature, FeatureLevel, FileFormat, Fingerprint, LineId, LineStatus, Medicine, MedicineId,
-    Moment, PersonId, Place, Policy, PolicyVersion, Purposes, Role, Rule, Scope, Sealed,
-    ServiceKind, SlotId, Specialty, StoredFile, StudyId, StudyOrder, Text,
+    AttachmentId, AttachmentParent, Audience, Author, BasisKind, Channel, Clave, Day, DocumentId,
+    DocumentKind, DocumentRequestId, DocumentSource, Encrypted, Ending, FacilityId, Feature,
+    FeatureLevel, FileFormat, Fingerprint, LineId, LineStatus, Medicine, MedicineId, Moment,
+    PersonId, Place, Policy, PolicyVersion, Purposes, Role, Rule, Scope, Sealed, ServiceKind,
+    SlotId, Specialty, StoredFile, StudyId, StudyOrder, Text,
 };
 use ledger::operations::{
     AddAttachment, AddService, AttachmentTarget, BookStudy, CancelLine, CancelStudy,
@@ -99,7 +99,7 @@ impl CommandDraft<'_> {
                 };
                 let person = self.random_person();
                 let channel = Channel::App;
-                let evidence = AddedField(None);
+                let evidence = None;
                 let grant = GrantConsent { person, scope, channel, witness: None, evidence };
                 return (Role::Citizen, Operation::GrantConsent(grant));
             }
@@ -198,8 +198,8 @@ impl CommandDraft<'_> {
             line,
             number,
             delivered,
-            audience: AddedField(audience),
-            awaits_receipt: AddedField(self.rng.one_of([None, Some(false), Some(true)])),
+            audience,
+            awaits_receipt: self.rng.one_of([None, Some(false), Some(true)]),
         })
     }
 
@@ -281,7 +281,7 @@ impl CommandDraft<'_> {
                     result_seconds: self.rng.one_of([0, 0, 0, 0, 60, 60, 600, u32::MAX]),
                     replaces: (kind < 7).then_some(id),
                     without_visit: Default::default(),
-                    order: AddedField(self.study_order()),
+                    order: self.study_order(),
                 })
             }
         };
@@ -411,7 +411,7 @@ impl CommandDraft<'_> {
             7 => Operation::ReadDocuments(ReadDocuments { person, reader }),
             8..12 => {
                 let person = care.documents.get(&document).map_or(person, |it| it.person);
-                let has_store = AddedField(self.rng.once_in(2).then_some(true));
+                let has_store = self.rng.once_in(2).then_some(true);
                 Operation::RequestDocument(RequestDocument { document, person, reader, has_store })
             }
             12..15 => {

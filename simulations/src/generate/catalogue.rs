@@ -3,8 +3,8 @@
 use super::draft::CommandDraft;
 use ledger::limits::{ALIASES_PER_FACILITY_MAX, BEDS_PER_SERVICE_MAX, SERVICES_PER_FACILITY_MAX};
 use ledger::model::{
-    AddedField, Alias, BedArea, BedType, Clues, ExpectedRevision, FacilityEdit, FacilityProfile,
-    Feature, Institution, InstitutionCode, Revision, ServiceKind, Specialty, Text,
+    Alias, BedArea, BedType, Clues, ExpectedRevision, FacilityEdit, FacilityProfile, Feature,
+    Institution, InstitutionCode, Revision, ServiceKind, Specialty, Text,
 };
 use ledger::operations::{
     CloseFacility, CloseService, ConfirmCapacity, EditFacility, MergeFacility, PublishAgenda,
@@ -71,12 +71,12 @@ impl CommandDraft<'_> {
     }
 
     /// Generates an absent, old, current or future revision.
-    pub fn expected_revision(&mut self) -> AddedField<ExpectedRevision> {
+    pub fn expected_revision(&mut self) -> Option<ExpectedRevision> {
         if !self.model.level.supports(Feature::ExpectedRevisions) {
-            return AddedField(None);
+            return None;
         }
         let read = self.rng.one_of([None, Some(0), Some(self.model.revision.0), Some(u64::MAX)]);
-        AddedField(read.map(|read| ExpectedRevision { read: Revision(read) }))
+        read.map(|read| ExpectedRevision { read: Revision(read) })
     }
 
     pub fn put_facility(&mut self) -> Operation {
@@ -100,7 +100,7 @@ impl CommandDraft<'_> {
             }
             5 | 6 => operation.profile.institution = institution_code("ZZZ"),
             7 => operation.profile.municipality = self.rng.one_of([1_001, 32_999]),
-            8..16 => operation.profile.telephone.0 = Text::new("951 000 0000").ok(),
+            8..16 => operation.profile.telephone = Text::new("951 000 0000").ok(),
             _ => {}
         }
         Operation::PutFacility(operation)
@@ -155,7 +155,7 @@ impl CommandDraft<'_> {
     pub fn edit_facility(&mut self) -> Operation {
         let other = self.pick_facility();
         let other = self.model.facilities.get(&other);
-        let capabilities = other.and_then(|other| other.profile.capabilities.0.clone());
+        let capabilities = other.and_then(|other| other.profile.capabilities.clone());
         let edit = FacilityEdit {
             telephone: self.rng.once_in(2).then(|| self.reason()),
             address: self.rng.once_in(2).then(|| self.reason()),
@@ -221,7 +221,7 @@ pub(super) fn put_institution(code: &str) -> Operation {
     Operation::PutInstitution(PutInstitution {
         code: institution_code(code),
         institution,
-        expected: AddedField(None),
+        expected: None,
     })
 }
 

@@ -4,8 +4,8 @@ use super::draft::{CommandDraft, is_booked};
 use ledger::Operation;
 use ledger::limits::SCOPE_INSTITUTIONS_MAX;
 use ledger::model::{
-    AddedField, BasisKind, Channel, Consent, ConsentId, ConsentRequestId, Disposition, Evidence,
-    Feature, JustificationId, JustificationReason, Moment, OrderId, Purpose, Purposes, Scope, Text,
+    BasisKind, Channel, Consent, ConsentId, ConsentRequestId, Disposition, Evidence, Feature,
+    JustificationId, JustificationReason, Moment, OrderId, Purpose, Purposes, Scope, Text,
 };
 use ledger::operations::{
     AnswerConsentRequest, CloseConsentDispute, ConsentAnswer, CountersignConsent, CountersignOrder,
@@ -63,10 +63,10 @@ impl CommandDraft<'_> {
 
     /// Generates the optional evidence of how a consent was given, usually a staff statement. It is
     /// rarely set if the feature level does not support evidence.
-    fn evidence(&mut self) -> AddedField<Evidence> {
+    fn evidence(&mut self) -> Option<Evidence> {
         let one_in = if self.model.level.supports(Feature::ConsentEvidence) { 1 } else { 40 };
         let evidence = Evidence::from_number(self.rng.one_of([0, 1, 2, 3, 3, 3]));
-        AddedField(evidence.filter(|_| self.rng.once_in(one_in)))
+        evidence.filter(|_| self.rng.once_in(one_in))
     }
 
     /// Picks a consent: usually one that matches `filter`, sometimes any consent, and an unused ID

@@ -4,8 +4,8 @@ use super::draft::CommandDraft;
 use ledger::Operation;
 use ledger::limits::DISCLOSURES_MAX;
 use ledger::model::{
-    AddedField, AgeGroup, Author, Case, Detail, DetailField, Encrypted, Feature, InitialSummary,
-    NoteKind, PersonId, PhoneAttestation, Role, Sealed,
+    AgeGroup, Author, Case, Detail, DetailField, Encrypted, Feature, InitialSummary, NoteKind,
+    PersonId, PhoneAttestation, Role, Sealed,
 };
 use ledger::operations::{
     AddReferralNote, Disclosure, EnterSignInCode, IssueSignInCode, PutDetails, PutRegistration,
@@ -57,19 +57,19 @@ impl CommandDraft<'_> {
         })
     }
 
-    fn corrected_age(&mut self) -> AddedField<AgeGroup> {
+    fn corrected_age(&mut self) -> Option<AgeGroup> {
         let is_set = self.model.level.0 >= 11 && self.rng.once_in(2);
-        AddedField(is_set.then(|| self.rng.one_of([AgeGroup::Adult, AgeGroup::Paediatric])))
+        is_set.then(|| self.rng.one_of([AgeGroup::Adult, AgeGroup::Paediatric]))
     }
 
     pub fn verify_phone(&mut self) -> Operation {
         let person = self.person_with_details();
         let phone = self.random_encrypted_value();
-        let attestation = AddedField(self.rng.once_in(3).then(|| PhoneAttestation {
+        let attestation = self.rng.once_in(3).then(|| PhoneAttestation {
             institution: Some(self.institution()),
             sole_witness: self.rng.once_in(2).then_some(Author { principal: 1, role: Role::Desk }),
             proves_identity: self.rng.once_in(2),
-        }));
+        });
         Operation::VerifyPhone(VerifyPhone { person, phone, attestation })
     }
 
@@ -115,21 +115,21 @@ impl CommandDraft<'_> {
         })
     }
 
-    fn long_reason(&mut self) -> AddedField<Sealed> {
+    fn long_reason(&mut self) -> Option<Sealed> {
         let is_long = self.model.level.supports(Feature::LongReasons) && self.rng.once_in(2);
-        AddedField(is_long.then(|| Sealed::new(self.random_encrypted_value().bytes())).flatten())
+        is_long.then(|| Sealed::new(self.random_encrypted_value().bytes())).flatten()
     }
 
-    pub fn initial_summary(&mut self) -> AddedField<Arc<InitialSummary>> {
+    pub fn initial_summary(&mut self) -> Option<Arc<InitialSummary>> {
         if !self.model.level.supports(Feature::InitialSummaries) || !self.rng.once_in(4) {
-            return AddedField(None);
+            return None;
         }
         let request = self.model.revision.0.into();
-        AddedField(Some(Arc::new(InitialSummary {
+        Some(Arc::new(InitialSummary {
             request,
             value: self.random_encrypted_value(),
             whole: self.long_reason(),
-        })))
+        }))
     }
 
     pub fn add_referral_note(&mut self) -> Operation {
@@ -151,10 +151,6 @@ impl CommandDraft<'_> {
         let disclosure = Disclosure { person: self.random_person(), basis: None };
         let disclosures = vec![disclosure; self.rng.one_of([0, 1, 2, DISCLOSURES_MAX + 1])];
         let institution = Some(self.institution());
-        Operation::RecordDisclosures(RecordDisclosures {
-            institution,
-            disclosures,
-            purpose: AddedField(None),
-        })
+        Operation::RecordDisclosures(RecordDisclosures { institution, disclosures, purpose: None })
     }
 }

@@ -4,7 +4,7 @@ use super::draft::CommandDraft;
 use ledger::Operation;
 use ledger::limits::SATURATION_SECONDS_MAX;
 use ledger::model::{
-    AddedField, Capability, CapabilityHours, CapabilitySet, DeclaredCapability, DisabledPathways,
+    Capability, CapabilityHours, CapabilitySet, DeclaredCapability, DisabledPathways,
     FacilityCapabilities, Feature, Moment, Pathway, PathwayRule, PathwayTable, SuspensionReason,
     SuspensionTarget, TreatmentTier,
 };
@@ -40,16 +40,16 @@ impl CommandDraft<'_> {
         Operation::Suspend(Suspend { facility, target, reason, seconds })
     }
 
-    pub fn required_capabilities(&mut self) -> AddedField<CapabilitySet> {
+    pub fn required_capabilities(&mut self) -> Option<CapabilitySet> {
         if self.model.level.supports(Feature::Diversion) && self.rng.once_in(4) {
-            return AddedField(CapabilitySet::default().with(self.capability()));
+            return CapabilitySet::default().with(self.capability());
         }
-        AddedField(None)
+        None
     }
 
-    pub fn pathway(&mut self) -> AddedField<Pathway> {
+    pub fn pathway(&mut self) -> Option<Pathway> {
         let is_set = self.model.level.supports(Feature::Pathways) && self.rng.once_in(4);
-        AddedField(is_set.then(|| self.rng.one_of([Pathway::Stroke, Pathway::Trauma])))
+        is_set.then(|| self.rng.one_of([Pathway::Stroke, Pathway::Trauma]))
     }
 
     pub fn onset(&mut self) -> Option<Moment> {
@@ -57,10 +57,10 @@ impl CommandDraft<'_> {
         is_set.then(|| Moment::from_seconds(self.model.moment.seconds().saturating_sub(3_000)))
     }
 
-    pub fn pathway_table(&mut self) -> AddedField<Arc<PathwayTable>> {
+    pub fn pathway_table(&mut self) -> Option<Arc<PathwayTable>> {
         let is_set = self.model.level.supports(Feature::Pathways) && !self.rng.once_in(4);
         if !is_set {
-            return AddedField(None);
+            return None;
         }
 
         let rule = self.pathway_rule();
@@ -68,17 +68,17 @@ impl CommandDraft<'_> {
         if self.model.level.supports(Feature::EmergencyDefaults)
             && self.model.policies.len() % 3 == 2
         {
-            table.disabled.0 = Some(DisabledPathways { pathways: vec![rule.pathway] });
+            table.disabled = Some(DisabledPathways { pathways: vec![rule.pathway] });
         } else {
             table.rules.push(rule);
         }
-        AddedField(Some(Arc::new(table)))
+        Some(Arc::new(table))
     }
 
     pub fn maybe_add_treatment(&mut self, mut offering: Offering) -> Offering {
         if self.model.level.supports(Feature::Pathways) && self.rng.once_in(4) {
             let treatment = self.pathway_rule().treatment(self.rng.one_of(TreatmentTier::ALL));
-            Arc::make_mut(&mut offering.decision).treatment.0 = Some(treatment);
+            Arc::make_mut(&mut offering.decision).treatment = Some(treatment);
         }
         offering
     }
@@ -88,14 +88,10 @@ impl CommandDraft<'_> {
             pathway: Pathway::Stroke,
             primary: CapabilitySet::default().with(self.capability()).unwrap_or_default(),
             limit_seconds: 3_600,
-            fallback: self.required_capabilities().0.unwrap_or_default(),
+            fallback: self.required_capabilities().unwrap_or_default(),
             is_approved: true,
-            onset_limit_seconds: AddedField(
-                self.model.level.supports(Feature::PathwayOnset).then_some(5_400),
-            ),
-            door_seconds: AddedField(
-                self.model.level.supports(Feature::DoorToTreatment).then_some(300),
-            ),
+            onset_limit_seconds: self.model.level.supports(Feature::PathwayOnset).then_some(5_400),
+            door_seconds: self.model.level.supports(Feature::DoorToTreatment).then_some(300),
         }
     }
 
@@ -112,7 +108,7 @@ impl CommandDraft<'_> {
                 (1..=7).map(|weekday| CapabilityHours { weekday, start_minute, end_minute });
             let hours = if self.rng.once_in(2) { daily.collect() } else { Vec::new() };
             let declared = vec![DeclaredCapability { capability, is_absent, hours }];
-            put.profile.capabilities.0 =
+            put.profile.capabilities =
                 Some(Arc::new(FacilityCapabilities { declared, offsets: Vec::new() }));
         }
         operation

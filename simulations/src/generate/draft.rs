@@ -4,8 +4,8 @@ use super::{INCARNATION, SeededRng};
 use crate::model::{Commitment, Model};
 use ledger::Operation;
 use ledger::model::{
-    AddedField, Author, CallerContext, CitizenSession, CommitmentId, Ending, FacilityId, Feature,
-    Moment, Place, Purpose, Purposes, Role, ServiceId, SlotId, Status, Text,
+    Author, CallerContext, CitizenSession, CommitmentId, Ending, FacilityId, Feature, Moment,
+    Place, Purpose, Purposes, Role, ServiceId, SlotId, Status, Text,
 };
 
 /// The context for generating one command.
@@ -164,14 +164,9 @@ impl CommandDraft<'_> {
             .iter()
             .rfind(|item| Some(item.person) == person)
             .map(|item| item.representative);
-        let representative = AddedField(acting.filter(|_| self.rng.once_in(3)));
-        let session = AddedField(self.citizen_session(existing));
-        CallerContext {
-            facility: AddedField(existing),
-            person: AddedField(person),
-            representative,
-            session,
-        }
+        let representative = acting.filter(|_| self.rng.once_in(3));
+        let session = self.citizen_session(existing);
+        CallerContext { facility: existing, person, representative, session }
     }
 
     fn citizen_session(&mut self, facility: Option<FacilityId>) -> Option<CitizenSession> {

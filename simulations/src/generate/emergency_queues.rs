@@ -2,7 +2,7 @@
 
 use super::draft::CommandDraft;
 use ledger::Operation;
-use ledger::model::{AddedField, Feature, Place, PresenceReport, PresenceSignal, QueueRule};
+use ledger::model::{Feature, Place, PresenceReport, PresenceSignal, QueueRule};
 use ledger::operations::{OfferMode, Offering, RecordPresence, SetEmergencyRate};
 use std::sync::Arc;
 
@@ -24,17 +24,17 @@ impl CommandDraft<'_> {
         Operation::RecordPresence(RecordPresence { reports: (0..3).map(report).collect() })
     }
 
-    pub fn queue_rule(&mut self) -> AddedField<QueueRule> {
+    pub fn queue_rule(&mut self) -> Option<QueueRule> {
         let is_on = self.model.level.supports(Feature::EmergencyQueues) && !self.rng.once_in(4);
         if !is_on {
-            return AddedField(None);
+            return None;
         }
 
         let mut rule = QueueRule::new(self.rng.one_of([0, 1, 4]));
         if self.model.level.supports(Feature::EmergencyDefaults) {
-            rule.disabled.0 = (self.model.policies.len() % 3 == 1).then_some(true);
+            rule.disabled = (self.model.policies.len() % 3 == 1).then_some(true);
         }
-        AddedField(Some(rule))
+        Some(rule)
     }
 
     /// Sometimes gives an emergency's candidates their own costs, and has them ranked again.
@@ -52,7 +52,7 @@ impl CommandDraft<'_> {
             row.wait_seconds = self.rng.one_of([0, 600]);
             row.cost = row.travel_seconds + row.wait_seconds;
         }
-        offering.rerank_within = AddedField(Some(self.rng.one_of([900, u32::MAX, u32::MAX])));
+        offering.rerank_within = Some(self.rng.one_of([900, u32::MAX, u32::MAX]));
         offering
     }
 }

@@ -3,7 +3,7 @@
 use super::catalogue::clues;
 use super::draft::{CommandDraft, is_booked};
 use ledger::Operation;
-use ledger::model::{AddedField, CommitmentId, Fingerprint, Sealed};
+use ledger::model::{CommitmentId, Fingerprint, Sealed};
 use ledger::operations::{
     AttachEnvelope, Disclose, PublishEnvelopeKey, ReleaseEnvelope, ShredEnvelope,
 };
@@ -15,8 +15,7 @@ impl CommandDraft<'_> {
             self.pick_commitment(|c| is_booked(c) && (allow_anonymous || c.person.is_some()));
         let bytes = vec![self.rng.below(256) as u8; self.rng.between(1, 40) as usize];
         let sealed = Sealed::new(&bytes).expect("the envelope's size is within limits");
-        let sealed_to =
-            AddedField((!self.rng.once_in(4)).then(|| self.pick_facility_key(commitment)));
+        let sealed_to = (!self.rng.once_in(4)).then(|| self.pick_facility_key(commitment));
         Operation::AttachEnvelope(AttachEnvelope {
             commitment,
             hash: [bytes[0]; 32],

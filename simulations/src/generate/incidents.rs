@@ -4,8 +4,8 @@ use super::Entry;
 use super::draft::CommandDraft;
 use super::people::person_number;
 use ledger::model::{
-    AddedField, AgeGroup, Author, CallerContext, CloseReason, FeatureLevel, IncidentId,
-    IncidentProfile, JustificationReason, Position, Referral, Role, Stage, Text,
+    AgeGroup, Author, CallerContext, CloseReason, FeatureLevel, IncidentId, IncidentProfile,
+    JustificationReason, Position, Referral, Role, Stage, Text,
 };
 use ledger::operations::{
     AddIncidentPatients, Arrive, CloseReferral, EarlyCloseReason, IdentifyPatient, IncidentPatient,
@@ -31,7 +31,7 @@ impl CommandDraft<'_> {
         let office = Some(self.pick_facility()).filter(|id| self.model.facilities.contains_key(id));
         let mut caller = CallerContext::default();
         if role == Role::Facility {
-            caller.facility = AddedField(office);
+            caller.facility = office;
         }
         let command = Command { author, caller, ..Command::without_request_id(operation) };
         Some(Entry { moment: self.now, commands: vec![command] })
@@ -49,8 +49,8 @@ impl CommandDraft<'_> {
         Some(match self.rng.below(20) {
             0..4 => {
                 let identity = PatientIdentity::Known(self.random_person());
-                let register_as = AddedField(None);
-                let age = AddedField(self.rng.once_in(3).then_some(AgeGroup::Paediatric));
+                let register_as = None;
+                let age = self.rng.once_in(3).then_some(AgeGroup::Paediatric);
                 Operation::IdentifyPatient(IdentifyPatient { referral, identity, register_as, age })
             }
             4 => self.identify_patient(),
@@ -66,8 +66,8 @@ impl CommandDraft<'_> {
                 commitment: record.commitment?,
                 candidates: vec![self.pick_place()],
                 arrival_seconds: 0,
-                routes: AddedField(None),
-                options: AddedField(None),
+                routes: None,
+                options: None,
             }),
             14 => self.grant_consent(),
             15 => self.put_details(),
@@ -104,7 +104,7 @@ impl CommandDraft<'_> {
                 need: self.need(),
                 triage: self.triage_level(),
                 initial_offering: InitialOffering(Some(self.offering(true, &[]))),
-                deceased: AddedField(self.rng.once_in(16).then_some(true)),
+                deceased: self.rng.once_in(16).then_some(true),
             });
         }
         Operation::AddIncidentPatients(AddIncidentPatients { target, patients })
@@ -119,8 +119,8 @@ impl CommandDraft<'_> {
         };
         let unused = person_number(self.model.people.len() as u64 + 1);
         let is_reversible = self.model.level.0 >= 11 && !self.rng.once_in(4);
-        let register_as = AddedField(is_reversible.then_some(unused));
-        let age = AddedField(None);
+        let register_as = is_reversible.then_some(unused);
+        let age = None;
         Operation::IdentifyPatient(IdentifyPatient { referral, identity, register_as, age })
     }
 

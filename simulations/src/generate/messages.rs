@@ -4,8 +4,8 @@
 use super::draft::CommandDraft;
 use ledger::Operation;
 use ledger::model::{
-    AddedField, Encrypted, Feature, Medium, Moment, PatientMessage, Place, Provider, ReceiptStatus,
-    ReplyKey, ReplySource, Topic,
+    Encrypted, Feature, Medium, Moment, PatientMessage, Place, Provider, ReceiptStatus, ReplyKey,
+    ReplySource, Topic,
 };
 use ledger::operations::{
     AnswerLink, CancelVisit, EnterCode, IssueCode, PutOptOut, QueueMessage, RecordCall,
@@ -14,16 +14,16 @@ use ledger::operations::{
 
 impl CommandDraft<'_> {
     /// Generates a text that is often a repetition, late, or from a clock that is ahead.
-    fn reply_source(&mut self, subject: u64) -> AddedField<ReplySource> {
+    fn reply_source(&mut self, subject: u64) -> Option<ReplySource> {
         if !self.model.level.supports(Feature::OrderedReplies) || self.rng.once_in(3) {
-            return AddedField(None);
+            return None;
         }
 
         let key = ReplyKey { subject, id: self.rng.one_of([1, 2, 3, 4]) };
         let ahead = self.model.moment.seconds() + 60;
         let age = self.rng.one_of([None, Some(0), Some(70), Some(7_200), Some(900_000)]);
         let written = age.map(|age| Moment::from_seconds(ahead.saturating_sub(age)));
-        AddedField(Some(ReplySource { key, written }))
+        Some(ReplySource { key, written })
     }
 
     /// Generates a random operation on patient messages, their links or one-time codes. Sequence
@@ -31,7 +31,7 @@ impl CommandDraft<'_> {
     /// operation.
     pub fn message_operation(&mut self) -> Operation {
         let commitment = self.pick_commitment(|item| {
-            item.extras.cancelled_visit.0.is_some()
+            item.extras.cancelled_visit.is_some()
                 || (item.status.is_live() && matches!(item.place, Place::Slot(_)))
         });
         let sequence = self.rng.between(1, 2);
@@ -42,7 +42,7 @@ impl CommandDraft<'_> {
             0 => {
                 let topic = self.rng.one_of(Topic::ALL);
                 let media = self.rng.below(4) as u8;
-                let links_revoked = AddedField(flag.then_some(self.model.moment));
+                let links_revoked = flag.then_some(self.model.moment);
                 let message = PatientMessage {
                     sequence,
                     topic,
@@ -54,7 +54,7 @@ impl CommandDraft<'_> {
                 Operation::QueueMessage(QueueMessage { commitment, message })
             }
             1 => {
-                let commitment = self.pick_commitment(|item| item.extras.delivery.0.is_some());
+                let commitment = self.pick_commitment(|item| item.extras.delivery.is_some());
                 let medium = self.rng.one_of(Medium::ALL);
                 let accepted = flag;
                 Operation::RecordDelivery(RecordDelivery { commitment, sequence, medium, accepted })
@@ -83,7 +83,7 @@ impl CommandDraft<'_> {
             }),
             4 => Operation::IssueCode(IssueCode { person, hash }),
             5 => {
-                let commitment = self.pick_commitment(|item| item.extras.delivery.0.is_some());
+                let commitment = self.pick_commitment(|item| item.extras.delivery.is_some());
                 let provider = self.rng.one_of([Provider::Smtp, Provider::Kannel]);
                 let status = self.rng.one_of(ReceiptStatus::ALL);
                 Operation::RecordReceipt(RecordReceipt { commitment, sequence, provider, status })

@@ -6,8 +6,8 @@ use super::draft::CommandDraft;
 use ledger::Operation;
 use ledger::limits::{FEED_LINES_MAX, LINKS_PER_PERSON_MAX};
 use ledger::model::{
-    AddedField, Coverage, Day, IdentityChange, InstitutionCode, Link, PersonId, PersonStatus,
-    Representation, RepresentationKind,
+    Coverage, Day, IdentityChange, InstitutionCode, Link, PersonId, PersonStatus, Representation,
+    RepresentationKind,
 };
 use ledger::operations::{
     AffiliationLine, ChangeCredential, CredentialChange, EndRepresentation, ErasePerson,
@@ -72,7 +72,7 @@ impl CommandDraft<'_> {
         let kind = self.rng.one_of(RepresentationKind::ALL);
         let days = self.rng.one_of([0, 1, 30, 365, 6_575, 6_576]);
         let until = Day(Day::from_moment(self.now).0.saturating_add(days));
-        let witnesses = AddedField(None);
+        let witnesses = None;
         if let Some(old) = self.rng.pick(&self.model.representations)
             && self.rng.once_in(3)
         {
@@ -92,12 +92,12 @@ impl CommandDraft<'_> {
 
     pub fn link_person(&mut self) -> Operation {
         if let Some((person, IdentityChange::AddCurp { link })) = self.proposal_to_repeat() {
-            let grants_sign_in = AddedField(Some(true));
+            let grants_sign_in = Some(true);
             return Operation::LinkPerson(LinkPerson { person, link, grants_sign_in });
         }
 
         let mut operation = LinkPerson::new(self.random_person(), self.link());
-        operation.grants_sign_in.0 = self.rng.once_in(3).then_some(true);
+        operation.grants_sign_in = self.rng.once_in(3).then_some(true);
         Operation::LinkPerson(operation)
     }
 

@@ -7,7 +7,7 @@ use ledger::limits::{
     POLICY_TIMEOUT_SECONDS_MIN, RADIUS_SECONDS_MAX,
 };
 use ledger::model::{
-    Action, Actions, AddedField, Author, BasisKind, ByTriage, CalendarOwner, Cohort, Disposition,
+    Action, Actions, Author, BasisKind, ByTriage, CalendarOwner, Cohort, Disposition,
     EvidenceRules, Feature, FeatureLevel, InstitutionTimes, JournalDays, Moment, Overcapacity,
     Policy, PolicyVersion, Purpose, Purposes, ReferralTimes, Role, Roles, Routing, Rule,
     SearchRadius, Text, Triage,
@@ -51,13 +51,12 @@ impl CommandDraft<'_> {
             10 => policy.decide_seconds = POLICY_TIMEOUT_SECONDS_MAX + 1,
             11 => policy.justify_seconds = 0,
             12 | 13 => policy.credential_days = 0,
-            17 => policy.overdue_seconds = AddedField(Some(POLICY_TIMEOUT_SECONDS_MAX + 1)),
+            17 => policy.overdue_seconds = Some(POLICY_TIMEOUT_SECONDS_MAX + 1),
             18..21 if self.model.level.supports(Feature::PatientDetails) => {
-                policy.details_days =
-                    AddedField(Some(self.rng.one_of([0, DETAILS_RETENTION_DAYS_MAX + 1])));
+                policy.details_days = Some(self.rng.one_of([0, DETAILS_RETENTION_DAYS_MAX + 1]));
             }
             roll @ 21..45 if self.model.level.supports(Feature::JobPermissions) => {
-                policy.enforce_jobs = AddedField(Some(roll < 40));
+                policy.enforce_jobs = Some(roll < 40);
             }
             14..17 => policy.referral = self.invalid_referral_times().into(),
             _ => {}
@@ -119,14 +118,14 @@ impl CommandDraft<'_> {
         });
         Policy {
             journal_days: JournalDays(0),
-            capabilities: AddedField(None),
+            capabilities: None,
             pathways: self.pathway_table(),
-            enforce_jobs: AddedField(None),
-            ended_consent_days: AddedField(evicts_consents.then_some(1)),
-            overdue_seconds: AddedField(self.rng.once_in(2).then_some(60)),
-            evidence: AddedField(evidence),
-            feeders: AddedField(None),
-            details_days: AddedField(stores_details.then(|| self.rng.one_of([1, 1, 2]))),
+            enforce_jobs: None,
+            ended_consent_days: evicts_consents.then_some(1),
+            overdue_seconds: self.rng.once_in(2).then_some(60),
+            evidence,
+            feeders: None,
+            details_days: stores_details.then(|| self.rng.one_of([1, 1, 2])),
             routing: Routing { queues: self.queue_rule(), ..Routing::standard() },
             referral: self.referral_times().into(),
             source: Text::new("Decreto").unwrap_or_default(),
@@ -156,16 +155,15 @@ impl CommandDraft<'_> {
             within: ByTriage([0, 60, 120, 400, 900]),
             institutions: if self.rng.once_in(2) { vec![own] } else { Vec::new() },
             answer: ByTriage([20, 40, 60, 80, 100]),
-            routine_working_days: AddedField(
-                self.model.level.supports(Feature::RoutineReferrals).then_some(3),
-            ),
+            routine_working_days: self.model.level.supports(Feature::RoutineReferrals).then_some(3),
             triage_seconds: self.rng.one_of([60, 300]),
             return_seconds: self.rng.one_of([60, 900]),
             expire_seconds: self.rng.one_of([60, 120, 600]),
-            search_radius: AddedField(self.rng.once_in(2).then_some(WIDENING_RADIUS)),
-            overcapacity: AddedField(
-                self.rng.once_in(2).then(|| overcapacity_rule(RADIUS_SECONDS_MAX, "lleno")),
-            ),
+            search_radius: self.rng.once_in(2).then_some(WIDENING_RADIUS),
+            overcapacity: self
+                .rng
+                .once_in(2)
+                .then(|| overcapacity_rule(RADIUS_SECONDS_MAX, "lleno")),
             ..usual
         }
     }
@@ -182,26 +180,24 @@ impl CommandDraft<'_> {
             4 => ReferralTimes { expire_seconds: POLICY_TIMEOUT_SECONDS_MIN - 1, ..usual },
             5 => ReferralTimes { return_seconds: POLICY_TIMEOUT_SECONDS_MAX + 1, ..usual },
             6 => ReferralTimes {
-                search_radius: AddedField(Some(SearchRadius { growth: 1, ..WIDENING_RADIUS })),
+                search_radius: Some(SearchRadius { growth: 1, ..WIDENING_RADIUS }),
                 ..usual
             },
             7 => {
                 let radius = ByTriage([RADIUS_SECONDS_MAX + 1; 5]);
                 ReferralTimes {
-                    search_radius: AddedField(Some(SearchRadius { radius, ..WIDENING_RADIUS })),
+                    search_radius: Some(SearchRadius { radius, ..WIDENING_RADIUS }),
                     ..usual
                 }
             }
-            8 => {
-                ReferralTimes { overcapacity: AddedField(Some(overcapacity_rule(60, ""))), ..usual }
-            }
+            8 => ReferralTimes { overcapacity: Some(overcapacity_rule(60, "")), ..usual },
             9 => {
                 let far = overcapacity_rule(RADIUS_SECONDS_MAX + 1, "lleno");
-                ReferralTimes { overcapacity: AddedField(Some(far)), ..usual }
+                ReferralTimes { overcapacity: Some(far), ..usual }
             }
             10 => {
                 let zero_beds = Overcapacity { beds: 0, ..overcapacity_rule(60, "lleno") };
-                ReferralTimes { overcapacity: AddedField(Some(zero_beds)), ..usual }
+                ReferralTimes { overcapacity: Some(zero_beds), ..usual }
             }
             _ => ReferralTimes { institutions: vec![own; 2], ..usual },
         }

@@ -4,9 +4,9 @@
 use super::Entry;
 use super::draft::CommandDraft;
 use ledger::model::{
-    AddedField, AgendaShape, Author, CommitmentId, Ending, Feature, Horizon, Moment, MoveOptions,
-    Offset, PersonId, Place, Practitioners, Revision, Role, ServiceId, Session, Sessions, SlotId,
-    Status, Timetable, VisitFlags, VisitOptions,
+    AgendaShape, Author, CommitmentId, Ending, Feature, Horizon, Moment, MoveOptions, Offset,
+    PersonId, Place, Practitioners, Revision, Role, ServiceId, Session, Sessions, SlotId, Status,
+    Timetable, VisitFlags, VisitOptions,
 };
 use ledger::operations::{
     BookSeries, Cancel, CancelImported, CancelSeries, Confirm, Correct, Hold, HoldItem, HoldOrBook,
@@ -49,8 +49,8 @@ impl CommandDraft<'_> {
                     commitment,
                     candidates,
                     arrival_seconds: 0,
-                    routes: AddedField(None),
-                    options: AddedField(None),
+                    routes: None,
+                    options: None,
                 })
             }
             12 => Operation::Cancel(Cancel { commitment: self.pick_appointment(Status::Booked) }),
@@ -93,7 +93,7 @@ impl CommandDraft<'_> {
         let recent = slots.iter().filter(|(_, slot)| slot.end.plus_seconds(10_000) > self.now);
         let candidates = recent.take(2).map(|(slot, _)| Place::Slot(*slot)).collect();
         let commitment =
-            self.pick_commitment(|it| it.status.is_live() && it.extras.visit.0.is_some());
+            self.pick_commitment(|it| it.status.is_live() && it.extras.visit.is_some());
         let overbook = !self.rng.once_in(3);
 
         let operation = match self.rng.below(6) {
@@ -102,8 +102,8 @@ impl CommandDraft<'_> {
                 commitment,
                 candidates,
                 arrival_seconds: 0,
-                routes: AddedField(None),
-                options: AddedField(Some(MoveOptions { overbook, keep_arrival: true })),
+                routes: None,
+                options: Some(MoveOptions { overbook, keep_arrival: true }),
             }),
             _ => {
                 let flags = VisitFlags {
@@ -116,7 +116,7 @@ impl CommandDraft<'_> {
                     VisitOptions { flags, overbook, reject_second_visit: self.rng.once_in(2) };
                 let person = Some(self.pick_returning_patient(service));
                 Operation::Hold(Hold {
-                    visit: AddedField(Some(Arc::new(options))),
+                    visit: Some(Arc::new(options)),
                     ..Hold::with_defaults(candidates, HoldOrBook::Book, person)
                 })
             }
@@ -124,7 +124,7 @@ impl CommandDraft<'_> {
 
         let mut command = Command::without_request_id(operation);
         command.author = Some(Author { principal: 0, role: Role::Facility });
-        command.caller.facility.0 = self.model.services.get(&service).map(|it| it.facility);
+        command.caller.facility = self.model.services.get(&service).map(|it| it.facility);
         command
     }
 
@@ -147,24 +147,24 @@ impl CommandDraft<'_> {
     pub(super) fn assign_practitioners(
         &mut self,
         shapes: &mut Vec<AgendaShape>,
-        sessions: &mut AddedField<Sessions>,
-    ) -> AddedField<Practitioners> {
+        sessions: &mut Option<Sessions>,
+    ) -> Option<Practitioners> {
         let is_enabled = self.model.level.supports(Feature::PractitionerResources);
         if self.rng.once_in(4) || !(is_enabled || self.rng.once_in(30)) {
-            return AddedField(None);
+            return None;
         }
         let assignments = self.rng.one_of([&[1_u32][..], &[1], &[2], &[0, 2], &[1, 2]]);
         let numbers =
             assignments.iter().flat_map(|number| shapes.iter().map(|_| *number)).collect();
         *shapes = shapes.repeat(assignments.len());
-        if let Some(Sessions { list, .. }) = &mut sessions.0 {
+        if let Some(Sessions { list, .. }) = sessions {
             let of = |number: &u32| {
-                let practitioner = AddedField(Some(*number).filter(|number| *number > 0));
+                let practitioner = Some(*number).filter(|number| *number > 0);
                 list.iter().map(move |session| Session { practitioner, ..*session })
             };
             *list = assignments.iter().flat_map(of).collect();
         }
-        AddedField(Some(Practitioners { numbers }))
+        Some(Practitioners { numbers })
     }
 
     /// Generates a schedule with three slots on each of the next three days, at the same times in
@@ -200,7 +200,7 @@ impl CommandDraft<'_> {
             .into();
         let horizon = Horizon { until: Moment::MAX, next: self.now, offsets };
         let timetable = Arc::new(Timetable { horizon, version, ..Timetable::default() });
-        let mut sessions = AddedField(None);
+        let mut sessions = None;
         let practitioners = self.assign_practitioners(&mut shapes, &mut sessions);
         let allow_stranding = !self.rng.once_in(3);
         Operation::PutSchedule(PutSchedule {
@@ -292,7 +292,7 @@ impl CommandDraft<'_> {
             starts: vec![first, first.plus_seconds(86_400)],
             best_effort: true,
             options: Default::default(),
-            practitioner: AddedField(None),
+            practitioner: None,
         })
     }
 
@@ -301,6 +301,6 @@ impl CommandDraft<'_> {
     }
 
     fn pick_series_visit(&mut self) -> CommitmentId {
-        self.pick_commitment(|item| item.status == Status::Booked && item.extras.series.0.is_some())
+        self.pick_commitment(|item| item.status == Status::Booked && item.extras.series.is_some())
     }
 }

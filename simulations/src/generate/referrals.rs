@@ -9,10 +9,10 @@ use ledger::limits::{
     OFFER_CANDIDATES_MAX,
 };
 use ledger::model::{
-    Acceptance, AddedField, AgeClass, AgeGroup, Author, BedArea, BedCount, Decision, DeclineReason,
-    FacilityId, Feature, Intake, Level, Moment, Need, NeedKind, OfferAnswer, Pathway,
-    PatientTraits, Place, Position, RankedCandidate, Referral, ReferralId, ReturnReason, Revision,
-    Role, ServiceId, ServiceKind, Sex, SlotId, Stage, Suggestion, Text, Triage,
+    Acceptance, AgeClass, AgeGroup, Author, BedArea, BedCount, Decision, DeclineReason, FacilityId,
+    Feature, Intake, Level, Moment, Need, NeedKind, OfferAnswer, Pathway, PatientTraits, Place,
+    Position, RankedCandidate, Referral, ReferralId, ReturnReason, Revision, Role, ServiceId,
+    ServiceKind, Sex, SlotId, Stage, Suggestion, Text, Triage,
 };
 use ledger::operations::{
     AcknowledgeReferral, AdvanceReferral, AnswerDeadlines, AnswerOffer, Arrive, CloseReferral,
@@ -34,8 +34,7 @@ impl CommandDraft<'_> {
             && self.rng.one_of([true, false, false])
         {
             let service = self.pick_service(|service| !service.profile.kind.is_bed());
-            let order_required =
-                AddedField(self.rng.one_of([Some(true), Some(true), Some(false), None]));
+            let order_required = self.rng.one_of([Some(true), Some(true), Some(false), None]);
             let intake = Intake { order_required, ..Intake::default() };
             return Operation::SetIntake(SetIntake {
                 service,
@@ -109,8 +108,8 @@ impl CommandDraft<'_> {
             sex: Sex::Female,
             capabilities,
             pathway,
-            onset: AddedField(pathway.0.and_then(|_| self.onset())),
-            traits: AddedField(None),
+            onset: pathway.and_then(|_| self.onset()),
+            traits: None,
         };
 
         let is_bed = matches!(kind, NeedKind::Bed { .. });
@@ -132,12 +131,12 @@ impl CommandDraft<'_> {
             need: self.need(),
             triage,
             suggested: self.triage_suggestion(),
-            known_at: AddedField(self.rng.once_in(4).then(|| self.pick_facility())),
+            known_at: self.rng.once_in(4).then(|| self.pick_facility()),
             initial_offering: InitialOffering(
                 self.rng.once_in(2).then(|| self.offering(urgent, &[])),
             ),
             summary: self.initial_summary(),
-            allow_conflict: AddedField(is_deliberate.then_some(true)),
+            allow_conflict: is_deliberate.then_some(true),
         };
 
         // Random patients and senders would rarely meet again with another need.
@@ -161,7 +160,7 @@ impl CommandDraft<'_> {
         let pathway =
             self.rng.once_in(2).then(|| self.rng.one_of([Pathway::HeartAttack, Pathway::Stroke]));
         let onset = (!self.rng.once_in(4)).then_some(onset);
-        Operation::SetPathway(SetPathway { referral, pathway, onset, decline: AddedField(None) })
+        Operation::SetPathway(SetPathway { referral, pathway, onset, decline: None })
     }
 
     pub fn triage_referral(&mut self) -> Operation {
@@ -207,7 +206,7 @@ impl CommandDraft<'_> {
                 *place = Place::Slot(self.pick_slot());
                 by_candidate.push(self.now.plus_seconds(self.rng.one_of([0, 90, 1_000, 400_000])));
             }
-            offering.deadlines = AddedField(Some(Arc::new(AnswerDeadlines { by_candidate })));
+            offering.deadlines = Some(Arc::new(AnswerDeadlines { by_candidate }));
         }
         Operation::MakeOffers(MakeOffers { referral: id, round, offering })
     }
@@ -242,8 +241,8 @@ impl CommandDraft<'_> {
             widened: self.rng.once_in(6),
             overcapacity: self.rng.once_in(3).then(|| self.reason()),
             decision: Arc::new(routing_decision(rows.min(DECISION_CANDIDATES_MAX + 1))),
-            rerank_within: AddedField(None),
-            deadlines: AddedField(None),
+            rerank_within: None,
+            deadlines: None,
         };
         let offering = self.maybe_add_treatment(offering);
         self.maybe_rerank(offering)
@@ -331,7 +330,7 @@ impl CommandDraft<'_> {
     }
 
     pub fn acknowledge_referral(&mut self) -> Operation {
-        let referral = self.pick_referral(|it: &Referral| it.acknowledgement.0.is_some());
+        let referral = self.pick_referral(|it: &Referral| it.acknowledgement.is_some());
         let record = self.model.referrals.get(&referral);
         let offered = record.and_then(|it| it.offers.last()).map(|offer| offer.service);
         let ward = match offered {
@@ -390,10 +389,10 @@ impl CommandDraft<'_> {
                     need: referral.need,
                     triage: Some(self.rng.one_of([Triage::Red, Triage::Orange, Triage::Yellow])),
                     suggested: None,
-                    known_at: AddedField(None),
+                    known_at: None,
                     initial_offering: InitialOffering(Some(self.offering(true, &[]))),
-                    summary: AddedField(None),
-                    allow_conflict: AddedField(None),
+                    summary: None,
+                    allow_conflict: None,
                 };
                 if self.rng.once_in(3) {
                     request.origin = Some(self.pick_facility());
@@ -571,8 +570,8 @@ pub(super) fn routing_decision(rows: usize) -> Decision {
         service: ServiceId(0),
         metres: 1_000,
         travel_seconds: 600,
-        travel_measured: AddedField(None),
-        offline_seconds: AddedField(None),
+        travel_measured: None,
+        offline_seconds: None,
         wait_seconds: 0,
         load_permille: 500,
         report_age_seconds: 60,
@@ -589,8 +588,8 @@ pub(super) fn routing_decision(rows: usize) -> Decision {
         emergency: false,
         rows: vec![row; rows],
         excluded: Vec::new(),
-        radius_seconds: AddedField(None),
-        treatment: AddedField(None),
-        excluded_wards: AddedField(None),
+        radius_seconds: None,
+        treatment: None,
+        excluded_wards: None,
     }
 }

@@ -7,9 +7,9 @@ use super::draft::CommandDraft;
 use super::people::person_number;
 use super::policies::{consent_request_rule, permissive_rule};
 use ledger::model::{
-    AddedField, Author, BasisKind, Channel, CommitmentId, ConsentId, ConsentRequestId, Disposition,
-    Moment, OrderId, PersonId, PersonStatus, Place, PolicyVersion, Purpose, Purposes, Revision,
-    Role, Rule, Scope, Sealed, Text, Triage,
+    Author, BasisKind, Channel, CommitmentId, ConsentId, ConsentRequestId, Disposition, Moment,
+    OrderId, PersonId, PersonStatus, Place, PolicyVersion, Purpose, Purposes, Revision, Role, Rule,
+    Scope, Sealed, Text, Triage,
 };
 use ledger::operations::{
     AnswerConsentRequest, Arrive, AttachEnvelope, Confirm, ConsentAnswer, CountersignOrder,
@@ -135,11 +135,11 @@ impl CommandDraft<'_> {
             person: (!self.rng.once_in(10)).then_some(scene.person),
             triage: self.rng.once_in(4).then_some(Triage::Red),
             request_consent: self.rng.once_in(2),
-            allow_conflict: AddedField(None),
+            allow_conflict: None,
             overcapacity: None,
-            agreed: AddedField(None),
-            visit: AddedField(None),
-            summary: AddedField(None),
+            agreed: None,
+            visit: None,
+            summary: None,
         };
         scene.push_as(Some(Role::Desk), Operation::Hold(hold));
         if self.rng.once_in(2) {
@@ -189,13 +189,8 @@ impl CommandDraft<'_> {
                     ConsentAnswer::Yes { until: self.now.plus_seconds(90 * 86_400) }
                 };
                 let request = scene.request;
-                let answer = AnswerConsentRequest {
-                    request,
-                    answer,
-                    channel,
-                    witness,
-                    evidence: AddedField(None),
-                };
+                let answer =
+                    AnswerConsentRequest { request, answer, channel, witness, evidence: None };
                 scene.push_as(Some(Role::Citizen), Operation::AnswerConsentRequest(answer));
             }
             10 => scene.countersign_order(),
@@ -228,8 +223,8 @@ impl CommandDraft<'_> {
                     commitment,
                     candidates,
                     arrival_seconds: 0,
-                    routes: AddedField(None),
-                    options: AddedField(None),
+                    routes: None,
+                    options: None,
                 };
                 scene.push_as(Some(Role::Desk), Operation::Transfer(transfer));
             }
@@ -279,7 +274,7 @@ impl ScriptedScene {
         let person = self.person;
         let channel = Channel::App;
         let witness = None;
-        let grant = GrantConsent { person, scope, channel, witness, evidence: AddedField(None) };
+        let grant = GrantConsent { person, scope, channel, witness, evidence: None };
         self.push_as(Some(Role::Citizen), Operation::GrantConsent(grant));
     }
 
@@ -293,12 +288,8 @@ impl ScriptedScene {
 
     fn attach_envelope(&mut self) {
         let sealed = Sealed::new(b"sealed").expect("the envelope's size is within limits");
-        let attach = AttachEnvelope {
-            commitment: self.hold,
-            hash: [7; 32],
-            sealed,
-            sealed_to: AddedField(None),
-        };
+        let attach =
+            AttachEnvelope { commitment: self.hold, hash: [7; 32], sealed, sealed_to: None };
         self.push_as(Some(Role::Desk), Operation::AttachEnvelope(attach));
         self.has_envelope = true;
     }

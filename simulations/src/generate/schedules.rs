@@ -5,9 +5,9 @@ use ledger::Operation;
 use ledger::limits::IMPORTED_ABSENCES_MAX;
 use ledger::limits::WEEK_SECONDS;
 use ledger::model::{
-    AbsenceImport, AbsenceImports, AddedField, AgendaShape, Closure, Day, FacilityId, Feature,
-    FeatureLevel, Horizon, Modality, Moment, Offset, PersonId, Place, Prehashed, Quotas, Revision,
-    Schedule, ServiceId, ServiceKind, Session, Sessions, Status, Timetable, WaitingHours,
+    AbsenceImport, AbsenceImports, AgendaShape, Closure, Day, FacilityId, Feature, FeatureLevel,
+    Horizon, Modality, Moment, Offset, PersonId, Place, Prehashed, Quotas, Revision, Schedule,
+    ServiceId, ServiceKind, Session, Sessions, Status, Timetable, WaitingHours,
 };
 use ledger::operations::{
     Attend, BookSeries, Exchange, Hold, HoldItem, HoldOrBook, JoinWaiting, LeaveWaiting,
@@ -34,7 +34,7 @@ impl CommandDraft<'_> {
         let count = self.rng.one_of([1, 1, 2, IMPORTED_ABSENCES_MAX + 1]);
         let first = Day(1);
         let last = Day(2);
-        let practitioner = AddedField(Some(1));
+        let practitioner = Some(1);
         let absence = Closure { first, last, from_minute: 0, until_minute: 0, practitioner };
         let absences = vec![absence; count];
         let list = vec![AbsenceImport { practitioner: 1, absences, ..AbsenceImport::default() }];
@@ -50,7 +50,7 @@ impl CommandDraft<'_> {
         // schedule, not its slots, so two requests with different slots must also have different
         // schedules.
         let [horizon_days, release_minute] = [(); 2].map(|()| self.rng.bits() as u16);
-        let imports = AddedField(self.rng.once_in(12).then(|| self.absence_imports()));
+        let imports = self.rng.once_in(12).then(|| self.absence_imports());
         let schedule = Schedule { horizon_days, release_minute, imports, ..Schedule::default() };
         let timetable = Arc::new(Timetable { schedule, horizon, version, ..Timetable::default() });
         Operation::PutSchedule(PutSchedule {
@@ -96,7 +96,7 @@ impl CommandDraft<'_> {
         let latest =
             self.now.plus_seconds(self.rng.one_of([7_200, 7_300, 400_000, 1 << 26, 1 << 26]));
         let has_hours = self.model.level.supports(Feature::WaitingHours) && self.rng.once_in(4);
-        let hours = AddedField(has_hours.then(|| Arc::new(self.waiting_hours())));
+        let hours = has_hours.then(|| Arc::new(self.waiting_hours()));
         Operation::JoinWaiting(JoinWaiting { service, person, earliest: self.now, latest, hours })
     }
 
@@ -134,14 +134,14 @@ impl CommandDraft<'_> {
         let person = (!self.rng.once_in(4)).then(|| self.random_person());
         let best_effort = self.rng.once_in(2);
         let prefers = self.model.level.supports(Feature::PractitionerResources) && best_effort;
-        let practitioner = AddedField(prefers.then(|| self.rng.between(1, 2)));
+        let practitioner = prefers.then(|| self.rng.between(1, 2));
         Operation::BookSeries(BookSeries {
             service,
             person,
             starts,
             best_effort,
             practitioner,
-            options: AddedField(None),
+            options: None,
         })
     }
 
@@ -203,8 +203,8 @@ impl CommandDraft<'_> {
             commitment,
             candidates,
             arrival_seconds: 0,
-            routes: AddedField(None),
-            options: AddedField(None),
+            routes: None,
+            options: None,
         })
     }
 
@@ -219,10 +219,10 @@ impl CommandDraft<'_> {
     /// Sometimes the first session starts 99 slots before its shape, so that the shape's first slot
     /// is the session's hundredth. At that position, even the smallest overbooking setting allows
     /// an extra booking.
-    fn sessions(&mut self, shapes: &[AgendaShape]) -> AddedField<Sessions> {
+    fn sessions(&mut self, shapes: &[AgendaShape]) -> Option<Sessions> {
         let one_in = if !self.model.level.supports(Feature::Quotas) { 20 } else { 2 };
         if !self.rng.once_in(one_in) {
-            return AddedField(None);
+            return None;
         }
         let mut counts = [0; 5];
         let session = |shape: &AgendaShape| {
@@ -237,8 +237,8 @@ impl CommandDraft<'_> {
                 until: shape.end(),
                 step_seconds,
                 quotas,
-                weekly: AddedField(None),
-                practitioner: AddedField(None),
+                weekly: None,
+                practitioner: None,
             }
         };
         let mut list: Vec<_> = shapes.iter().map(session).collect();
@@ -249,7 +249,7 @@ impl CommandDraft<'_> {
             first.from = Moment::from_micros(first.from.micros().saturating_sub(before));
         }
         let overbooking = self.rng.one_of([0, 1, 20, 255]);
-        AddedField(Some(Sessions { list: list.into(), overbooking }))
+        Some(Sessions { list: list.into(), overbooking })
     }
 
     /// Picks a service, usually one with upcoming slots.

@@ -11,9 +11,9 @@ use ledger::limits::{
     HOLD_SECONDS_MAX, INSTITUTIONS_MAX, SERVICES_PER_FACILITY_MAX, STREAMS_MAX,
 };
 use ledger::model::{
-    AddedField, AgendaId, AgendaShape, Author, BedArea, BedCount, BedType, CommitmentId, Coverage,
-    Day, InstitutionCode, Moment, PersonStatus, Place, RequestId, Revision, Role, Sealed,
-    ServiceId, ServiceKind, SlotId, Specialty, Text,
+    AgendaId, AgendaShape, Author, BedArea, BedCount, BedType, CommitmentId, Coverage, Day,
+    InstitutionCode, Moment, PersonStatus, Place, RequestId, Revision, Role, Sealed, ServiceId,
+    ServiceKind, SlotId, Specialty, Text,
 };
 use ledger::operations::{
     AffiliationLine, AttachEnvelope, Cancel, Confirm, Extend, FeedAffiliations, Hold, HoldItem,
@@ -128,8 +128,8 @@ impl CommandDraft<'_> {
             available,
             accounted_through: 0,
             exceptions: Vec::new(),
-            counted: AddedField(None),
-            board: AddedField(None),
+            counted: None,
+            board: None,
         };
         let mut commands = vec![
             Command::without_request_id(Operation::PutFacility(self.big_ward(available))),
@@ -243,7 +243,7 @@ impl CommandDraft<'_> {
                 commitment,
                 hash: [1; 32],
                 sealed,
-                sealed_to: AddedField(None),
+                sealed_to: None,
             }),
             Operation::Cancel(Cancel { commitment }),
             Operation::WithdrawAgenda(WithdrawAgenda { agenda }),
@@ -285,11 +285,11 @@ pub(super) fn build_hold(places: &[Place], terms: HoldOrBook) -> Hold {
         person: None,
         triage: None,
         request_consent: false,
-        allow_conflict: AddedField(None),
+        allow_conflict: None,
         overcapacity: None,
-        agreed: AddedField(None),
-        visit: AddedField(None),
-        summary: AddedField(None),
+        agreed: None,
+        visit: None,
+        summary: None,
     }
 }
 

@@ -11,10 +11,10 @@ use ledger::limits::{
     DUPLICATES_PER_PERSON_MAX, LINKS_PER_PERSON_MAX, ORDERS_PER_PERSON_MAX,
 };
 use ledger::model::{
-    AddedField, Author, BasisKind, BedArea, BedCount, BedType, Channel, ConsentId,
-    ConsentRequestId, Coverage, Day, Disposition, InstitutionCode, JournalDays, Moment, PersonId,
-    PersonStatus, Place, Policy, PolicyVersion, Purpose, Purposes, ReferralTimes, Role, Roles,
-    Routing, Scope, ServiceId, ServiceKind, Text, Triage,
+    Author, BasisKind, BedArea, BedCount, BedType, Channel, ConsentId, ConsentRequestId, Coverage,
+    Day, Disposition, InstitutionCode, JournalDays, Moment, PersonId, PersonStatus, Place, Policy,
+    PolicyVersion, Purpose, Purposes, ReferralTimes, Role, Roles, Routing, Scope, ServiceId,
+    ServiceKind, Text, Triage,
 };
 use ledger::operations::{
     AffiliationLine, AnswerConsentRequest, ConsentAnswer, EnterOrder, FeedAffiliations,
@@ -57,14 +57,14 @@ impl CommandDraft<'_> {
         let current = u32::try_from(self.model.policies.len()).unwrap_or(u32::MAX);
         let policy = Policy {
             journal_days: JournalDays(0),
-            capabilities: AddedField(None),
-            pathways: AddedField(None),
-            ended_consent_days: AddedField(None),
-            enforce_jobs: AddedField(None),
-            overdue_seconds: AddedField(None),
-            evidence: AddedField(None),
-            feeders: AddedField(None),
-            details_days: AddedField(None),
+            capabilities: None,
+            pathways: None,
+            ended_consent_days: None,
+            enforce_jobs: None,
+            overdue_seconds: None,
+            evidence: None,
+            feeders: None,
+            details_days: None,
             routing: Routing::standard(),
             referral: ReferralTimes::standard().into(),
             source: Text::new("Acuerdo").unwrap_or_default(),
@@ -99,8 +99,8 @@ impl CommandDraft<'_> {
             available: WARD_BED_COUNT,
             accounted_through: 0,
             exceptions: Vec::new(),
-            counted: AddedField(None),
-            board: AddedField(None),
+            counted: None,
+            board: None,
         };
         [Operation::PutFacility(put), Operation::Report(report)]
     }
@@ -121,7 +121,7 @@ impl CommandDraft<'_> {
                 scope,
                 channel,
                 witness,
-                evidence: AddedField(None),
+                evidence: None,
             }),
         )
     }
@@ -141,7 +141,7 @@ impl CommandDraft<'_> {
                 answer: ConsentAnswer::Yes { until: self.now.plus_seconds(86_400) },
                 channel: Channel::App,
                 witness: None,
-                evidence: AddedField(None),
+                evidence: None,
             }),
         ));
         commands
@@ -293,11 +293,11 @@ fn request_bed(person: PersonId, bed: ServiceId, terms: HoldOrBook) -> Command {
         person: Some(person),
         triage: None,
         request_consent: true,
-        allow_conflict: AddedField(None),
+        allow_conflict: None,
         overcapacity: None,
-        agreed: AddedField(None),
-        visit: AddedField(None),
-        summary: AddedField(None),
+        agreed: None,
+        visit: None,
+        summary: None,
     };
     command_as(Role::Desk, Operation::Hold(hold))
 }

@@ -7,8 +7,8 @@ use super::draft::CommandDraft;
 use super::referrals::routing_decision;
 use ledger::limits::URGENT_REFERRALS_PER_PERSON_MAX;
 use ledger::model::{
-    AddedField, AgeGroup, Author, BedArea, CommitmentId, FacilityId, Level, Need, NeedKind,
-    PersonId, PersonStatus, Place, ReferralId, Role, Sealed, ServiceId, Sex, Triage,
+    AgeGroup, Author, BedArea, CommitmentId, FacilityId, Level, Need, NeedKind, PersonId,
+    PersonStatus, Place, ReferralId, Role, Sealed, ServiceId, Sex, Triage,
 };
 use ledger::operations::{
     AnswerOffer, Arrive, AttachEnvelope, CloseFacility, CloseService, Discharge, ErasePerson,
@@ -51,12 +51,8 @@ impl CommandDraft<'_> {
         commands.extend(arrive_and_discharge(visit));
         commands.push(offer(booked, OfferMode::Notified, place));
         let sealed = Sealed::new(b"sealed").expect("the envelope's size is within limits");
-        let attach = AttachEnvelope {
-            commitment: enveloped,
-            hash: [7; 32],
-            sealed,
-            sealed_to: AddedField(None),
-        };
+        let attach =
+            AttachEnvelope { commitment: enveloped, hash: [7; 32], sealed, sealed_to: None };
         commands.push(command_as(Role::Desk, Operation::AttachEnvelope(attach)));
         commands.push(offer(closed, OfferMode::Notified, place));
         commands.extend(arrive_and_discharge(last));
@@ -97,17 +93,17 @@ impl CommandDraft<'_> {
                 near,
                 level: Level::NotApplicable,
                 sex: Sex::Any,
-                capabilities: AddedField(None),
-                pathway: AddedField(None),
-                onset: AddedField(None),
-                traits: AddedField(None),
+                capabilities: None,
+                pathway: None,
+                onset: None,
+                traits: None,
             },
             triage: Some(Triage::Red),
             suggested: None,
-            known_at: AddedField(None),
+            known_at: None,
             initial_offering: InitialOffering::default(),
-            summary: AddedField(None),
-            allow_conflict: AddedField(None),
+            summary: None,
+            allow_conflict: None,
         };
         command_as(Role::Desk, Operation::RequestReferral(request))
     }
@@ -125,8 +121,8 @@ fn offer(referral: ReferralId, mode: OfferMode, place: Place) -> Command {
             widened: false,
             overcapacity: None,
             decision: Arc::new(routing_decision(1)),
-            rerank_within: AddedField(None),
-            deadlines: AddedField(None),
+            rerank_within: None,
+            deadlines: None,
         },
     };
     command_as(Role::Operator, Operation::MakeOffers(offers))

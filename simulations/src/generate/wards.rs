@@ -8,7 +8,7 @@ use ledger::limits::{
     BED_COUNT_SKEW_SECONDS, BEDS_PER_SERVICE_MAX, BOARD_BEDS_MAX, REPORT_EXCEPTIONS_MAX,
 };
 use ledger::model::{
-    AddedField, Bed, BedCount, BedState, Board, Moment, Prehashed, Registered, ServiceId, Text,
+    Bed, BedCount, BedState, Board, Moment, Prehashed, Registered, ServiceId, Text,
 };
 use ledger::operations::{Acknowledge, CountBeds, Heartbeat, Report};
 
@@ -64,10 +64,10 @@ impl CommandDraft<'_> {
             self.invalidate_report(&mut report);
         }
         if self.rng.once_in(3) {
-            report.counted = AddedField(Some(self.census_time(service)));
+            report.counted = Some(self.census_time(service));
         }
         if self.rng.once_in(3) {
-            report.board = AddedField(Some(Prehashed::new(self.board())));
+            report.board = Some(Prehashed::new(self.board()));
         }
         Operation::Report(report)
     }
@@ -163,8 +163,8 @@ impl CommandDraft<'_> {
             available,
             accounted_through,
             exceptions,
-            counted: AddedField(None),
-            board: AddedField(None),
+            counted: None,
+            board: None,
         }
     }
 

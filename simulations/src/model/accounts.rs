@@ -6,9 +6,8 @@ use ledger::limits::{
     SIGN_IN_FAILURES_BEFORE_LOCK, SIGN_IN_FAILURES_MAX, TAKEN_PERMISSION_SECONDS,
 };
 use ledger::model::{
-    Account, AccountId, AccountProfile, AddedField, Author, FacilityId, Job, Moment, Permission,
-    Permissions, ReturnReason, Revision, Role, StaffMember, TakenPermission, TakenPermissions,
-    Username,
+    Account, AccountId, AccountProfile, Author, FacilityId, Job, Moment, Permission, Permissions,
+    ReturnReason, Revision, Role, StaffMember, TakenPermission, TakenPermissions, Username,
 };
 use ledger::operations::{
     AcceptInvitation, EarlyCloseReason, EndTakenPermission, IncidentTarget, InviteAccount,
@@ -24,8 +23,8 @@ impl Model {
         self.require_open_facility(profile.facility)?;
         let existing = self.find_account_by_name(&profile.username);
         let id = existing.as_ref().map_or(invite.account, |(id, _)| *id);
-        let job = profile.job.0.or(existing.as_ref().and_then(|(_, it)| it.profile.job.0));
-        let profile = &AccountProfile { job: AddedField(job), ..profile.clone() };
+        let job = profile.job.or(existing.as_ref().and_then(|(_, it)| it.profile.job));
+        let profile = &AccountProfile { job, ..profile.clone() };
         self.check_may_invite(caller, id, profile)?;
         let Some((_, existing)) = existing else {
             if self.accounts.contains_key(&invite.account) {
@@ -49,16 +48,16 @@ impl Model {
             self.issue_invitation(caller, id, profile);
         }
         if let Some(account) = self.accounts.get_mut(&id) {
-            account.permissions.0 = adjustment_for_job(account, job);
-            account.profile.job.0 = job;
+            account.permissions = adjustment_for_job(account, job);
+            account.profile.job = job;
         }
         Ok(Done::Empty)
     }
 
     pub(super) fn set_account_job(&mut self, change: &SetAccountJob) -> Result<Done, Rejection> {
         let (caller, id, mut account) = self.managed_account(&change.username)?;
-        account.permissions.0 = adjustment_for_job(&account, change.job);
-        account.profile.job.0 = change.job;
+        account.permissions = adjustment_for_job(&account, change.job);
+        account.profile.job = change.job;
         self.store_grant(caller, id, account)
     }
 
@@ -67,7 +66,7 @@ impl Model {
         change: &SetAccountPermissions,
     ) -> Result<Done, Rejection> {
         let (caller, id, mut account) = self.managed_account(&change.username)?;
-        account.permissions.0 = change.permissions;
+        account.permissions = change.permissions;
         self.store_grant(caller, id, account)
     }
 
@@ -94,7 +93,7 @@ impl Model {
         }
 
         let until = self.moment.plus_seconds(TAKEN_PERMISSION_SECONDS);
-        let taken = account.taken.0.get_or_insert(TakenPermissions { all: Vec::new() });
+        let taken = account.taken.get_or_insert(TakenPermissions { all: Vec::new() });
         taken.all.retain(|it| it.permission != permission);
         taken.all.push(TakenPermission { permission, reason, until, ended: false });
         self.accounts.insert(AccountId(caller.principal), account);
@@ -106,7 +105,7 @@ impl Model {
         end: &EndTakenPermission,
     ) -> Result<Done, Rejection> {
         let (_, id, mut account) = self.managed_account(&end.username)?;
-        let mut all = account.taken.0.iter_mut().flat_map(|taken| &mut taken.all);
+        let mut all = account.taken.iter_mut().flat_map(|taken| &mut taken.all);
         if let Some(taken) = all.find(|it| it.permission == end.permission) {
             taken.ended = true;
         }
@@ -124,12 +123,12 @@ impl Model {
             }
             Operation::AddIncidentPatients(it) => match &it.target {
                 IncidentTarget::Opening(new) if new.evacuated.is_some() => Permission::Evacuation,
-                _ if it.patients.iter().any(|it| it.deceased.0 == Some(true)) => Permission::Deaths,
+                _ if it.patients.iter().any(|it| it.deceased == Some(true)) => Permission::Deaths,
                 _ => return Ok(()),
             },
             _ => return Ok(()),
         };
-        let is_enforced = self.policies.last().is_some_and(|it| it.enforce_jobs.0 == Some(true));
+        let is_enforced = self.policies.last().is_some_and(|it| it.enforce_jobs == Some(true));
         let account = self.author.and_then(|login| self.account_for_login(login));
         let is_missing = account.is_some_and(|account| {
             !account.granted_permissions().has(permission)
@@ -143,7 +142,7 @@ impl Model {
         account: &Account,
         permission: Permission,
     ) -> Option<TakenPermission> {
-        let all = &account.taken.0.as_ref()?.all;
+        let all = &account.taken.as_ref()?.all;
         all.iter().copied().find(|it| it.permission == permission && self.moment < it.until)
     }
 
@@ -292,7 +291,7 @@ impl Model {
                     && secrets.is_some()
                     && is_here(profile.facility)
             }
-            (role, None) => role == Role::Facility && self.caller.facility.0.is_some_and(is_here),
+            (role, None) => role == Role::Facility && self.caller.facility.is_some_and(is_here),
         }
     }
 
@@ -303,7 +302,7 @@ impl Model {
         profile: &AccountProfile,
     ) -> Result<(), Rejection> {
         let feeders = self.policy().map_or(&[][..], |(_, policy)| policy.feed_senders());
-        let adjusted = self.accounts.get(&id).and_then(|it| adjustment_for_job(it, profile.job.0));
+        let adjusted = self.accounts.get(&id).and_then(|it| adjustment_for_job(it, profile.job));
         let permissions = adjusted.unwrap_or_else(|| profile.default_permissions());
         let is_allowed = match caller.role {
             Role::Operator => matches!(profile.role, Role::Desk | Role::Facility),
@@ -348,14 +347,14 @@ impl Model {
         if inviters.len() > INVITERS_MAX {
             inviters.remove(0);
         }
-        let permissions = former.as_ref().and_then(|it| adjustment_for_job(it, profile.job.0));
-        let mut taken = former.as_ref().and_then(|it| it.taken.0.clone());
+        let permissions = former.as_ref().and_then(|it| adjustment_for_job(it, profile.job));
+        let mut taken = former.as_ref().and_then(|it| it.taken.clone());
         for taken in taken.iter_mut().flat_map(|taken| &mut taken.all) {
             taken.until = taken.until.min(self.moment);
         }
         let account = Account {
-            permissions: AddedField(permissions),
-            taken: AddedField(taken),
+            permissions,
+            taken,
             profile: profile.clone(),
             inviters,
             invitation: self.revision,
@@ -374,11 +373,7 @@ impl Model {
 
 /// Returns the adjusted permissions that an account keeps when it is given this job.
 fn adjustment_for_job(account: &Account, job: Option<Job>) -> Option<Permissions> {
-    if account.profile.manager || account.profile.job.0 == job {
-        account.permissions.0
-    } else {
-        None
-    }
+    if account.profile.manager || account.profile.job == job { account.permissions } else { None }
 }
 
 const fn staff_member(id: AccountId, profile: &AccountProfile) -> StaffMember {

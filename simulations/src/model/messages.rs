@@ -7,8 +7,8 @@ use ledger::limits::{
     HANDLED_REPLY_SECONDS,
 };
 use ledger::model::{
-    AddedField, CancelledVisit, CommitmentId, Delivery, Ending, HandledReply, Moment, OneTimeCode,
-    Place, ReceiptStatus, ReplyOutcome, ReplySource, Role, Status,
+    CancelledVisit, CommitmentId, Delivery, Ending, HandledReply, Moment, OneTimeCode, Place,
+    ReceiptStatus, ReplyOutcome, ReplySource, Role, Status,
 };
 use ledger::operations::{
     AnswerLink, Attend, CancelVisit, Confirm, EnterCode, IssueCode, PutOptOut, QueueMessage,
@@ -20,7 +20,7 @@ impl Model {
     pub(super) fn queue_message(&mut self, operation: &QueueMessage) -> Result<Done, Rejection> {
         let QueueMessage { commitment, message } = operation.clone();
         let queued = self.moment;
-        let previous = find_commitment(self, commitment)?.extras.delivery.0;
+        let previous = find_commitment(self, commitment)?.extras.delivery;
         if message.sequence == previous.map_or(1, |delivery| delivery.message.sequence + 1) {
             let pending = message.media;
             let delivery = Delivery {
@@ -29,9 +29,9 @@ impl Model {
                 accepted: false,
                 queued,
                 updated: queued,
-                receipts: AddedField(None),
+                receipts: None,
             };
-            self.change_commitment(commitment, |item| item.extras.delivery.0 = Some(delivery));
+            self.change_commitment(commitment, |item| item.extras.delivery = Some(delivery));
         }
         Ok(Done::Empty)
     }
@@ -39,7 +39,7 @@ impl Model {
     pub(super) fn record_delivery(&mut self, result: &RecordDelivery) -> Result<Done, Rejection> {
         let mut delivery = find_commitment(self, result.commitment)?.extras.delivery;
         let medium = result.medium as u8;
-        if let Some(delivery) = &mut delivery.0
+        if let Some(delivery) = &mut delivery
             && delivery.message.sequence == result.sequence
             && delivery.pending & medium != 0
         {
@@ -52,13 +52,13 @@ impl Model {
     }
 
     pub(super) fn record_receipt(&mut self, receipt: &RecordReceipt) -> Result<Done, Rejection> {
-        let stored = find_commitment(self, receipt.commitment)?.extras.delivery.0;
+        let stored = find_commitment(self, receipt.commitment)?.extras.delivery;
         let Some(old) = stored.filter(|it| it.message.sequence == receipt.sequence) else {
             return Ok(Done::Empty);
         };
         let bit = receipt.provider as u8;
         let medium = receipt.provider.medium() as u8;
-        let mut receipts = old.receipts.0.unwrap_or_default();
+        let mut receipts = old.receipts.unwrap_or_default();
         let mut pending = old.pending;
         let is_delivery = receipt.status == ReceiptStatus::Delivered;
         if is_delivery
@@ -68,8 +68,8 @@ impl Model {
             receipts.accepted |= bit;
             pending &= !medium;
         } else if receipt.status != ReceiptStatus::Accepted && !receipts.delivered {
-            if receipt.status == ReceiptStatus::ProviderFault && receipts.faulty.0.is_none() {
-                receipts.faulty.0 = Some(receipt.provider);
+            if receipt.status == ReceiptStatus::ProviderFault && receipts.faulty.is_none() {
+                receipts.faulty = Some(receipt.provider);
             }
             receipts.undelivered |= bit;
             if receipts.accepted & bit != 0 {
@@ -78,17 +78,17 @@ impl Model {
             }
         }
         let accepted = receipts.accepted != 0;
-        let mut new = Delivery { pending, accepted, receipts: AddedField(Some(receipts)), ..old };
+        let mut new = Delivery { pending, accepted, receipts: Some(receipts), ..old };
         if new != old {
             new.updated = self.moment;
         }
-        self.change_commitment(receipt.commitment, |item| item.extras.delivery.0 = Some(new));
+        self.change_commitment(receipt.commitment, |item| item.extras.delivery = Some(new));
         Ok(Done::Empty)
     }
 
     pub(super) fn put_opt_out(&mut self, operation: &PutOptOut) -> Result<Done, Rejection> {
-        if let Some(reply) = operation.reply.0 {
-            let plain = PutOptOut { reply: AddedField(None), ..operation.clone() };
+        if let Some(reply) = operation.reply {
+            let plain = PutOptOut { reply: None, ..operation.clone() };
             return self.handle_reply(reply, Vec::new(), |model| {
                 model.put_opt_out(&plain).and(Ok(ReplyOutcome::Applied))
             });
@@ -104,14 +104,14 @@ impl Model {
         self.author.filter(|author| staff.contains(&author.role)).ok_or(Rejection::RoleMissing)?;
         let booking = self.authorised_commitment(operation.commitment)?;
         match (booking.status, booking.place) {
-            (Status::Ended(_), _) if booking.extras.cancelled_visit.0.is_none() => {
+            (Status::Ended(_), _) if booking.extras.cancelled_visit.is_none() => {
                 return Err(Rejection::AlreadyEnded);
             }
             (_, Place::Bed(_)) => return Err(Rejection::WrongKind),
             _ => {}
         }
         let called = operation.reached.then_some(self.moment);
-        self.change_commitment(operation.commitment, |item| item.extras.called.0 = called);
+        self.change_commitment(operation.commitment, |item| item.extras.called = called);
         Ok(Done::Empty)
     }
 
@@ -119,7 +119,7 @@ impl Model {
     pub(super) fn track_cancellation(&mut self, id: CommitmentId, ending: Ending) {
         let Some(booking) = self.commitments.get(&id) else { return };
         let start = self.slot_start_or_zero(booking.place);
-        let is_present = self.caller.person.0.is_some()
+        let is_present = self.caller.person.is_some()
             && self.check_named_person(booking.person).is_ok()
             && self.check_alive(booking.person).is_ok();
         if self.level.0 >= 10
@@ -131,19 +131,19 @@ impl Model {
             && let Some(service) = self.service_of(booking.place)
         {
             let visit = CancelledVisit { service, start, retained: false };
-            self.change_commitment(id, |item| item.extras.cancelled_visit.0 = Some(visit));
+            self.change_commitment(id, |item| item.extras.cancelled_visit = Some(visit));
         }
     }
 
     /// Evicts an ended commitment, unless its patient has yet to be told not to come.
     pub(super) fn evict_unless_untold(&mut self, id: CommitmentId) {
         let Some(mut booking) = self.commitments.remove(&id) else { return };
-        let is_announced = booking.extras.delivery.0.is_none()
+        let is_announced = booking.extras.delivery.is_none()
             && booking.group(id).iter().any(|it| *it < id && !self.commitments.contains_key(it));
-        if let Some(visit) = &mut booking.extras.cancelled_visit.0
+        if let Some(visit) = &mut booking.extras.cancelled_visit
             && visit.start > self.moment
             && !is_announced
-            && booking.extras.called.0 < Some(booking.deadline)
+            && booking.extras.called < Some(booking.deadline)
         {
             visit.retained = true;
             self.commitments.insert(id, booking);
@@ -153,7 +153,7 @@ impl Model {
     /// Returns the earliest of the cancelled appointments that only the call list retains.
     pub(super) fn first_untold_cancellation(&self) -> Option<(Moment, CommitmentId)> {
         let retained = self.commitments.iter().filter_map(|(id, booking)| {
-            let visit = booking.extras.cancelled_visit.0?;
+            let visit = booking.extras.cancelled_visit?;
             visit.retained.then_some((visit.start, *id))
         });
         retained.min()
@@ -162,15 +162,15 @@ impl Model {
     pub(super) fn answer_via_link(&mut self, operation: &AnswerLink) -> Result<Done, Rejection> {
         let commitment = operation.commitment;
         let record = find_commitment(self, commitment)?;
-        if let Some(reply) = operation.reply.0 {
+        if let Some(reply) = operation.reply {
             let mut decisions = Vec::new();
             if !operation.confirms {
-                decisions.extend(record.extras.restored.0);
+                decisions.extend(record.extras.restored);
                 if self.replies.keys().all(|(subject, _)| *subject != reply.key.subject) {
-                    decisions.extend(record.extras.attendance_confirmed_at.0);
+                    decisions.extend(record.extras.attendance_confirmed_at);
                 }
             }
-            let plain = AnswerLink { reply: AddedField(None), ..operation.clone() };
+            let plain = AnswerLink { reply: None, ..operation.clone() };
             return self.handle_reply(reply, decisions, |model| {
                 match model.answer_via_link(&plain) {
                     Err(_) if !plain.confirms => Ok(ReplyOutcome::Rejected),

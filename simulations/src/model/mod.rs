@@ -263,8 +263,8 @@ impl Model {
 
     fn authorise_and_execute(&mut self, operation: &Operation) -> Result<Done, Rejection> {
         let context_level = match self.caller {
-            context_level if context_level.session.0.is_some() => 11,
-            context_level if context_level.representative.0.is_some() => 6,
+            context_level if context_level.session.is_some() => 11,
+            context_level if context_level.representative.is_some() => 6,
             context_level if !context_level.is_empty() => 3,
             _ => 1,
         };
@@ -412,66 +412,64 @@ fn required_level(operation: &Operation) -> u16 {
         _ if has_long_reason(operation) => 13,
         _ if referrals::emergency_queues::overrides_defaults(operation) => 13,
         _ if uses_level_twelve(operation) => 12,
-        Operation::LinkPerson(it) if it.grants_sign_in.0.is_some() => 11,
-        Operation::RequestReferral(it) if it.summary.0.is_some() => 11,
-        Operation::RequestReferral(it) if it.allow_conflict.0.is_some() => 11,
+        Operation::LinkPerson(it) if it.grants_sign_in.is_some() => 11,
+        Operation::RequestReferral(it) if it.summary.is_some() => 11,
+        Operation::RequestReferral(it) if it.allow_conflict.is_some() => 11,
         Operation::PutRegistration(_) => 11,
-        Operation::PutDetails(it) if it.age.0.is_some() => 11,
-        Operation::PutSummary(it) if it.age.0.is_some() => 11,
-        Operation::Hold(it) if it.summary.0.is_some() => 11,
-        Operation::SetIntake(it) if it.expected.0.is_some() => 11,
+        Operation::PutDetails(it) if it.age.is_some() => 11,
+        Operation::PutSummary(it) if it.age.is_some() => 11,
+        Operation::Hold(it) if it.summary.is_some() => 11,
+        Operation::SetIntake(it) if it.expected.is_some() => 11,
         Operation::EditFacility(_) | Operation::SetBeds(_) => 11,
-        Operation::BookStudy(it) if it.order.0.is_some() => 11,
+        Operation::BookStudy(it) if it.order.is_some() => 11,
         Operation::SetPreparation(_) | Operation::RecordPresence(_) => 11,
         Operation::UndoChange(_) | Operation::StartChange(_) => 11,
         Operation::PutOfflineDevice(_) | Operation::RecordOfflineEntry(_) => 11,
         Operation::SettleOfflineEntry(_) => 11,
-        Operation::JoinWaiting(it) if it.hours.0.is_some() => 11,
-        Operation::PutInstitution(it) if it.expected.0.is_some() => 11,
-        Operation::Hold(it) if it.agreed.0.is_some() || it.visit.0.is_some() => 11,
-        Operation::RequestReferral(it) if it.need.onset.0.is_some() => 11,
+        Operation::JoinWaiting(it) if it.hours.is_some() => 11,
+        Operation::PutInstitution(it) if it.expected.is_some() => 11,
+        Operation::Hold(it) if it.agreed.is_some() || it.visit.is_some() => 11,
+        Operation::RequestReferral(it) if it.need.onset.is_some() => 11,
         Operation::SetPathway(_) => 11,
         _ if referrals::routine::uses_routine_rules(operation) => 11,
         Operation::AddAttachment(it) if it.file.format == FileFormat::Latin1Text => 11,
-        Operation::Transfer(it) if it.routes.0.is_some() || it.options.0.is_some() => 11,
+        Operation::Transfer(it) if it.routes.is_some() || it.options.is_some() => 11,
         Operation::RecordLineCall(_) => 11,
         Operation::ReportLostBooking(_) | Operation::SettleRecoveryItem(_) => 11,
-        Operation::RecordLineNotice(it) if it.awaits_receipt.0.is_some() => 11,
-        Operation::PutPolicy(it) if it.policy.enforce_jobs.0.is_some() => 11,
+        Operation::RecordLineNotice(it) if it.awaits_receipt.is_some() => 11,
+        Operation::PutPolicy(it) if it.policy.enforce_jobs.is_some() => 11,
         Operation::SetAccountPermissions(_) => 11,
         Operation::TakePermission(_) | Operation::EndTakenPermission(_) => 11,
-        Operation::Arrive(it) if it.time.0.is_some() => 11,
-        Operation::PutPolicy(it)
-            if it.policy.pathways.0.as_deref().is_some_and(has_onset_limit) =>
-        {
+        Operation::Arrive(it) if it.time.is_some() => 11,
+        Operation::PutPolicy(it) if it.policy.pathways.as_deref().is_some_and(has_onset_limit) => {
             11
         }
         Operation::Suspend(_) | Operation::Resume(_) => 10,
-        Operation::PutFacility(it) if it.profile.capabilities.0.is_some() => 10,
-        Operation::PutPolicy(it) if it.policy.capabilities.0.is_some() => 10,
-        Operation::RequestReferral(it) if it.need.capabilities.0.is_some() => 10,
-        Operation::PutPolicy(it) if it.policy.pathways.0.is_some() => 10,
-        Operation::PutPolicy(it) if it.policy.ended_consent_days.0.is_some() => 10,
-        Operation::RequestReferral(it) if it.need.pathway.0.is_some() => 10,
-        Operation::SetIntake(it) if it.intake.order_required.0.is_some() => 10,
-        Operation::VerifyPhone(it) if it.attestation.0.is_some() => 10,
+        Operation::PutFacility(it) if it.profile.capabilities.is_some() => 10,
+        Operation::PutPolicy(it) if it.policy.capabilities.is_some() => 10,
+        Operation::RequestReferral(it) if it.need.capabilities.is_some() => 10,
+        Operation::PutPolicy(it) if it.policy.pathways.is_some() => 10,
+        Operation::PutPolicy(it) if it.policy.ended_consent_days.is_some() => 10,
+        Operation::RequestReferral(it) if it.need.pathway.is_some() => 10,
+        Operation::SetIntake(it) if it.intake.order_required.is_some() => 10,
+        Operation::VerifyPhone(it) if it.attestation.is_some() => 10,
         Operation::IssueSignInCode(_) | Operation::EnterSignInCode(_) => 10,
-        _ if offering.is_some_and(|it| it.decision.treatment.0.is_some()) => 10,
+        _ if offering.is_some_and(|it| it.decision.treatment.is_some()) => 10,
         _ if referrals::emergency_queues::uses_queues(operation) => 10,
-        Operation::QueueMessage(it) if it.message.links_revoked.0.is_some() => 10,
-        Operation::RecordLineNotice(it) if it.audience.0.is_some() => 10,
-        Operation::InviteAccount(it) if it.profile.job.0.is_some() => 10,
+        Operation::QueueMessage(it) if it.message.links_revoked.is_some() => 10,
+        Operation::RecordLineNotice(it) if it.audience.is_some() => 10,
+        Operation::InviteAccount(it) if it.profile.job.is_some() => 10,
         Operation::SetAccountJob(_) => 10,
         Operation::CancelVisit(_) | Operation::CancelImported(_) => 11,
         Operation::RecordResultNotice(_) | Operation::RecordResultCall(_) => 11,
         Operation::RecordReceipt(it) if it.status == ReceiptStatus::ProviderFault => 11,
-        Operation::AnswerLink(it) if it.reply.0.is_some() => 11,
-        Operation::PutOptOut(it) if it.reply.0.is_some() => 11,
+        Operation::AnswerLink(it) if it.reply.is_some() => 11,
+        Operation::PutOptOut(it) if it.reply.is_some() => 11,
         Operation::RecordReceipt(_) | Operation::PutOptOut(_) => 10,
         Operation::AddReferralNote(_) => 10,
         Operation::AcknowledgeReferral(_) | Operation::RedirectReferral(_) => 10,
         Operation::UndoIdentification(_) | Operation::UndoReferralDeath(_) => 11,
-        Operation::IdentifyPatient(it) if it.register_as.0.is_some() || it.age.0.is_some() => 11,
+        Operation::IdentifyPatient(it) if it.register_as.is_some() || it.age.is_some() => 11,
         Operation::AddIncidentPatients(_) | Operation::IdentifyPatient(_) => 10,
         _ => required_level_below_ten(operation),
     }
@@ -479,41 +477,41 @@ fn required_level(operation: &Operation) -> u16 {
 
 fn has_long_reason(operation: &Operation) -> bool {
     let summary = match operation {
-        Operation::PutSummary(it) => return it.whole.0.is_some(),
+        Operation::PutSummary(it) => return it.whole.is_some(),
         Operation::Hold(it) => &it.summary,
         Operation::RequestReferral(it) => &it.summary,
         _ => return false,
     };
-    summary.0.as_ref().is_some_and(|it| it.whole.0.is_some())
+    summary.as_ref().is_some_and(|it| it.whole.is_some())
 }
 
 fn uses_level_twelve(operation: &Operation) -> bool {
-    let treatment = referrals::offering_of(operation).and_then(|it| it.decision.treatment.0);
+    let treatment = referrals::offering_of(operation).and_then(|it| it.decision.treatment);
     let is_used = match operation {
-        Operation::RequestReferral(it) => it.need.traits.0.is_some(),
+        Operation::RequestReferral(it) => it.need.traits.is_some(),
         Operation::ReopenReferral(_) => true,
-        Operation::Discharge(it) => it.time.0.is_some(),
-        Operation::InviteAccount(it) => it.profile.job.0 == Some(Job::Regulator),
+        Operation::Discharge(it) => it.time.is_some(),
+        Operation::InviteAccount(it) => it.profile.job == Some(Job::Regulator),
         Operation::SetAccountJob(it) => it.job == Some(Job::Regulator),
         Operation::Suspend(it) => it.reason == SuspensionReason::Full,
-        Operation::AddIncidentPatients(it) => it.patients.iter().any(|it| it.deceased.0.is_some()),
+        Operation::AddIncidentPatients(it) => it.patients.iter().any(|it| it.deceased.is_some()),
         Operation::PutPolicy(it) => {
-            let mut rules = it.policy.pathways.0.iter().flat_map(|table| &table.rules);
-            rules.any(|rule| rule.door_seconds.0.is_some())
+            let mut rules = it.policy.pathways.iter().flat_map(|table| &table.rules);
+            rules.any(|rule| rule.door_seconds.is_some())
         }
         _ => false,
     };
-    is_used || treatment.is_some_and(|it| it.door_seconds.0.is_some())
+    is_used || treatment.is_some_and(|it| it.door_seconds.is_some())
 }
 
 fn has_onset_limit(table: &ledger::model::PathwayTable) -> bool {
-    table.rules.iter().any(|rule| rule.onset_limit_seconds.0.is_some())
+    table.rules.iter().any(|rule| rule.onset_limit_seconds.is_some())
 }
 
 fn required_level_below_ten(operation: &Operation) -> u16 {
     match operation {
         attachment_operation!() => 10,
-        Operation::RequestDocument(it) if it.has_store.0.is_some() => 10,
+        Operation::RequestDocument(it) if it.has_store.is_some() => 10,
         care_operation!() => 9,
         Operation::GrantConsent(it) if it.scope.purposes.has(Purpose::Records) => 9,
         Operation::EnterOrder(it) if it.scope.purposes.has(Purpose::Records) => 9,
@@ -530,18 +528,18 @@ fn required_level_below_ten(operation: &Operation) -> u16 {
         {
             9
         }
-        Operation::BookSeries(operation) if operation.practitioner.0.is_some() => 9,
-        Operation::PutSchedule(operation) if operation.practitioners.0.is_some() => 9,
-        Operation::PutSchedule(operation) if operation.timetable.schedule.imports.0.is_some() => 9,
-        Operation::RollSchedule(operation) if operation.practitioners.0.is_some() => 9,
-        Operation::Report(operation) if operation.board.0.is_some() => 9,
-        Operation::Report(operation) if operation.counted.0.is_some() => 3,
+        Operation::BookSeries(operation) if operation.practitioner.is_some() => 9,
+        Operation::PutSchedule(operation) if operation.practitioners.is_some() => 9,
+        Operation::PutSchedule(operation) if operation.timetable.schedule.imports.is_some() => 9,
+        Operation::RollSchedule(operation) if operation.practitioners.is_some() => 9,
+        Operation::Report(operation) if operation.board.is_some() => 9,
+        Operation::Report(operation) if operation.counted.is_some() => 3,
         Operation::PutDetails(_)
         | Operation::VerifyPhone(_)
         | Operation::RewrapDetail(_)
         | Operation::PutSummary(_)
         | Operation::RecordDisclosures(_) => 9,
-        Operation::PutPolicy(operation) if operation.policy.details_days.0.is_some() => 9,
+        Operation::PutPolicy(operation) if operation.policy.details_days.is_some() => 9,
         Operation::Represent(_) | Operation::EndRepresentation(_) => 6,
         Operation::AddService(_) | Operation::PutDisplayName(_) | Operation::ReviewFinding(_) => 9,
         Operation::RecordExport(operation) if matches!(operation.kind, ExportKind::Report) => 9,
@@ -561,17 +559,17 @@ fn required_level_below_ten(operation: &Operation) -> u16 {
         Operation::CountersignConsent(_)
         | Operation::DisputeConsent(_)
         | Operation::CloseConsentDispute(_) => 9,
-        Operation::GrantConsent(operation) if operation.evidence.0.is_some() => 9,
-        Operation::AnswerConsentRequest(operation) if operation.evidence.0.is_some() => 9,
-        Operation::PutPolicy(operation) if operation.policy.evidence.0.is_some() => 9,
+        Operation::GrantConsent(operation) if operation.evidence.is_some() => 9,
+        Operation::AnswerConsentRequest(operation) if operation.evidence.is_some() => 9,
+        Operation::PutPolicy(operation) if operation.policy.evidence.is_some() => 9,
         Operation::ReadList(_) | Operation::PutCalendar(_) => 6,
-        Operation::Hold(operation) if operation.allow_conflict.0.is_some() => 4,
+        Operation::Hold(operation) if operation.allow_conflict.is_some() => 4,
         Operation::EndLogins(_) | Operation::Exchange(_) | Operation::RecordDeath(_) => 4,
-        Operation::PutInstitution(operation) if operation.institution.holidays.0.is_some() => 7,
-        Operation::PutFacility(operation) if operation.profile.address.0.is_some() => 7,
+        Operation::PutInstitution(operation) if operation.institution.holidays.is_some() => 7,
+        Operation::PutFacility(operation) if operation.profile.address.is_some() => 7,
         Operation::SetModality(_) => 6,
-        Operation::PutSchedule(operation) if operation.sessions.0.is_some() => 6,
-        Operation::RollSchedule(operation) if operation.sessions.0.is_some() => 6,
+        Operation::PutSchedule(operation) if operation.sessions.is_some() => 6,
+        Operation::RollSchedule(operation) if operation.sessions.is_some() => 6,
         Operation::PutSchedule(_)
         | Operation::RollSchedule(_)
         | Operation::Attend(_)

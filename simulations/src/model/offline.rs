@@ -5,8 +5,8 @@ use ledger::limits::{
     EXPIRIES_PER_ENTRY_MAX, OFFLINE_DEVICES_PER_FACILITY_MAX, OFFLINE_ENTRY_RETENTION_SECONDS,
 };
 use ledger::model::{
-    AddedField, Ending, OfflineDevice, OfflineEntry, OfflineKind, OfflineProblem as Problem,
-    OfflineRecord, Place, Role, ServiceId, Status, Text, VisitFlags, VisitOptions,
+    Ending, OfflineDevice, OfflineEntry, OfflineKind, OfflineProblem as Problem, OfflineRecord,
+    Place, Role, ServiceId, Status, Text, VisitFlags, VisitOptions,
 };
 use ledger::operations::{
     Arrive, CountBeds, Hold, HoldOrBook, NoShow, PutOfflineDevice, RecordOfflineEntry,
@@ -146,9 +146,9 @@ impl Model {
         let flags = VisitFlags { walk_in: true, ..VisitFlags::default() };
         let visit = VisitOptions { flags, overbook: true, reject_second_visit: true };
         let hold = Hold::with_defaults(slots, HoldOrBook::Book, Some(person));
-        let done = self.hold(&Hold { visit: AddedField(Some(Arc::new(visit))), ..hold });
+        let done = self.hold(&Hold { visit: Some(Arc::new(visit)), ..hold });
         if let Done::Granted(granted) = done.map_err(|rejection| problem_of(&rejection))? {
-            let arrived = AddedField(Some(operation.entry.time));
+            let arrived = Some(operation.entry.time);
             self.change_commitment(granted.first, |booking| booking.extras.arrived = arrived);
         }
         Ok(())
@@ -167,7 +167,7 @@ impl Model {
         }
         let admitted = self.commitments.values().filter(|it| {
             (it.place, it.status) == (Place::Bed(service), Status::Arrived)
-                && it.extras.arrived.0.is_none_or(|arrived| arrived <= time)
+                && it.extras.arrived.is_none_or(|arrived| arrived <= time)
         });
         if admitted.count() > beds.occupied as usize {
             return Err(Problem::CountTooLow);

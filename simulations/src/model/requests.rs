@@ -58,10 +58,10 @@ pub struct RequestCache {
 fn identity(operation: &Operation) -> Operation {
     let mut operation = operation.clone();
     match &mut operation {
-        Operation::PutInstitution(put) => put.expected.0 = None,
-        Operation::SetIntake(set) => set.expected.0 = None,
-        Operation::Hold(hold) => hold.summary.0 = None,
-        Operation::RequestReferral(request) => request.summary.0 = None,
+        Operation::PutInstitution(put) => put.expected = None,
+        Operation::SetIntake(set) => set.expected = None,
+        Operation::Hold(hold) => hold.summary = None,
+        Operation::RequestReferral(request) => request.summary = None,
         _ => {}
     }
     operation

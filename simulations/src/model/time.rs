@@ -131,7 +131,7 @@ impl Model {
     /// it should now get. A booking has no deadline if it became overdue before the policy set
     /// `overdue_seconds`.
     fn overdue_without_deadline(&self) -> Option<(CommitmentId, Moment)> {
-        let seconds = self.policies.last()?.overdue_seconds.0?;
+        let seconds = self.policies.last()?.overdue_seconds?;
         let late = self
             .commitments
             .iter()
@@ -162,7 +162,7 @@ impl Model {
         if commitment.overdue {
             return self.end_commitment(id, Ending::NoShow);
         }
-        let overdue_seconds = self.policies.last().and_then(|policy| policy.overdue_seconds.0);
+        let overdue_seconds = self.policies.last().and_then(|policy| policy.overdue_seconds);
         commitment.overdue = true;
         commitment.deadline =
             overdue_seconds.map_or(Moment::MAX, |seconds| self.moment.plus_seconds(seconds.into()));

@@ -2,9 +2,7 @@
 
 use super::{Commitment, Model, ModelMutant, Ward, WardReport};
 use ledger::limits::{BEDS_PER_SERVICE_MAX, REPORT_EXCEPTIONS_MAX};
-use ledger::model::{
-    AddedField, BedCount, ExcessClaim, Moment, Place, Registered, ServiceId, Status,
-};
+use ledger::model::{BedCount, ExcessClaim, Moment, Place, Registered, ServiceId, Status};
 use ledger::operations::{Acknowledge, ConfirmCapacity, CountBeds, Heartbeat, Report};
 use ledger::{Done, Limit, Rejection};
 
@@ -59,7 +57,7 @@ impl Model {
         if operation.sequence >= 1 << 62 {
             return Err(Rejection::OutOfBounds { bound: Limit::ReportSequence });
         }
-        if operation.board.0.as_ref().is_some_and(|board| board.beds.len() > 512) {
+        if operation.board.as_ref().is_some_and(|board| board.beds.len() > 512) {
             return Err(Rejection::OutOfBounds { bound: Limit::Beds });
         }
         if let Some(last_report) = &ward.last_report {
@@ -81,7 +79,7 @@ impl Model {
         if operation.accounted_through > ward.last_number {
             return Err(Rejection::WatermarkAhead { last_number: ward.last_number });
         }
-        if let Some(counted) = operation.counted.0 {
+        if let Some(counted) = operation.counted {
             self.check_census_time(ward, counted, Some(operation.available), None)?;
         }
         Ok(self.apply_report(operation, None))
@@ -152,7 +150,7 @@ impl Model {
         let in_ward =
             |c: &&Commitment| c.place == Place::Bed(operation.service) && c.status.is_live();
         let has_arrived = |c: &&Commitment| {
-            c.status == Status::Arrived && c.extras.arrived.0.is_none_or(|at| at <= counted)
+            c.status == Status::Arrived && c.extras.arrived.is_none_or(|at| at <= counted)
         };
         let live = || self.commitments.values().filter(in_ward);
         let last =
@@ -168,8 +166,8 @@ impl Model {
             available: operation.available,
             accounted_through: last,
             exceptions: absent.map(|commitment| commitment.number).collect(),
-            counted: AddedField(Some(stated)),
-            board: AddedField(None),
+            counted: Some(stated),
+            board: None,
         };
         if let Some(limit) = find_report_inconsistency(&report) {
             return Err(Rejection::Inconsistent { bound: limit });
@@ -212,7 +210,7 @@ impl Model {
         let unchanged_refreshes = self.has_mutant(ModelMutant::UnchangedReportRefreshes);
         let old_census_refreshes = self.has_mutant(ModelMutant::OldCensusRefreshes);
         let records_census_time = self.level.0 >= 3;
-        let stated = operation.counted.0.filter(|_| self.level.0 >= 12);
+        let stated = operation.counted.filter(|_| self.level.0 >= 12);
         let keeps_returns = self.has_mutant(ModelMutant::ReturnOutlivesReport);
         let before = self.free_beds_and_excess(operation.service);
         self.change_ward(operation.service, |ward| {
@@ -221,7 +219,7 @@ impl Model {
                     == statement
             });
             let counted_again =
-                operation.counted.0.map(|at| if old_census_refreshes { now } else { at.min(now) });
+                operation.counted.map(|at| if old_census_refreshes { now } else { at.min(now) });
             let before = ward.count_time();
             if !repeats || unchanged_refreshes {
                 ward.reported_at = counted_again.unwrap_or(now);
@@ -234,7 +232,7 @@ impl Model {
             let has_new_numbers = ward.current_report().is_none_or(|last_report| {
                 last_report.beds != statement.beds || last_report.available != statement.available
             });
-            match &operation.board.0 {
+            match &operation.board {
                 Some(board) => ward.board = Some(board.beds.clone()),
                 None if has_new_numbers => ward.board = None,
                 None => {}

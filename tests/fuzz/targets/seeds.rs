@@ -1,7 +1,7 @@
 //! Writes valid examples as the fuzzer's seed corpus: `seeds DIRECTORY`.
 
 use ledger::model::{
-    AddedField, AgendaId, AgendaShape, BedArea, BedType, Institution, InstitutionCode, Moment,
+    AgendaId, AgendaShape, BedArea, BedType, Institution, InstitutionCode, Moment,
     Place, ServiceId, ServiceKind, SlotId, Specialty, Text,
 };
 use ledger::operations::{
@@ -41,7 +41,7 @@ fn operations() -> Vec<Operation> {
         Operation::PutInstitution(PutInstitution {
             code,
             institution: Institution::with_name(text("x")),
-            expected: AddedField(None),
+            expected: None,
         }),
         Operation::PutFacility(facility),
         Operation::PublishAgenda(PublishAgenda { service: ServiceId(1), shape }),
@@ -53,10 +53,10 @@ fn operations() -> Vec<Operation> {
             overcapacity: None,
             triage: None,
             request_consent: false,
-            allow_conflict: AddedField(None),
-            agreed: AddedField(None),
-            visit: AddedField(None),
-            summary: AddedField(None),
+            allow_conflict: None,
+            agreed: None,
+            visit: None,
+            summary: None,
         }),
     ]
 }

@@ -66,7 +66,7 @@ pub fn parse_job(field: &str, input: i32) -> Result<Option<Job>, FieldError> {
 /// Returns the API number of an account's job.
 #[must_use]
 pub fn job_number(account: &Account) -> i32 {
-    account.profile.job.0.map_or(0, |job| job as i32)
+    account.profile.job.map_or(0, |job| job as i32)
 }
 
 /// Returns a permission's name in error metadata and events, such as `DEATHS`.

@@ -26,7 +26,7 @@ pub fn parse(
 
 /// Converts a referral's acknowledgement, if it needs one.
 pub(crate) fn message(view: &View, referral: &Referral) -> Option<v1::WardAcknowledgement> {
-    let acknowledgement = referral.acknowledgement.0?;
+    let acknowledgement = referral.acknowledgement?;
     let (ward, service) = view.service_of(view.commitment(referral.commitment?)?.place)?;
     let receipt = acknowledgement.receipt;
     let status = match receipt {

@@ -6,8 +6,7 @@ use crate::validate::check_count;
 use crate::{free_text, names, time, v1};
 use ledger::limits::{CANDIDATES_MAX, HOLD_ITEMS_MAX, REASON_BYTES_MAX};
 use ledger::model::{
-    AddedField, CommitmentId, Feature, Moment, MoveOptions, Place, Status, Text, VisitFlags,
-    VisitOptions,
+    CommitmentId, Feature, Moment, MoveOptions, Place, Status, Text, VisitFlags, VisitOptions,
 };
 use ledger::operations::{Hold, HoldItem, HoldOrBook, Transfer};
 use ledger::{Granted, View};
@@ -28,8 +27,8 @@ pub fn parse_hold(view: &View, input: &v1::CreateHoldRequest) -> Result<Hold, In
         request_consent: input.ask_person,
         allow_conflict: allow_conflict_flag(view, input.another),
         agreed: parse_agreed_time(input.agreed_time.as_ref())?,
-        summary: AddedField(None),
-        visit: AddedField(input.visit.and_then(|visit| visit_options(view, visit))),
+        summary: None,
+        visit: input.visit.and_then(|visit| visit_options(view, visit)),
     })
 }
 
@@ -48,8 +47,8 @@ pub fn parse_book_request(view: &View, input: &v1::BookRequest) -> Result<Hold, 
         request_consent: false,
         allow_conflict: allow_conflict_flag(view, input.another),
         agreed: parse_agreed_time(input.agreed_time.as_ref())?,
-        summary: AddedField(None),
-        visit: AddedField(input.visit.and_then(|visit| visit_options(view, visit))),
+        summary: None,
+        visit: input.visit.and_then(|visit| visit_options(view, visit)),
     })
 }
 
@@ -63,17 +62,15 @@ fn visit_options(view: &View, input: v1::VisitOptions) -> Option<Arc<VisitOption
     (options != VisitOptions::default()).then(|| Arc::new(options))
 }
 
-fn parse_agreed_time(
-    input: Option<&prost_types::Timestamp>,
-) -> Result<AddedField<Moment>, FieldError> {
-    input.map(|agreed| time::moment("agreed_time", agreed)).transpose().map(AddedField)
+fn parse_agreed_time(input: Option<&prost_types::Timestamp>) -> Result<Option<Moment>, FieldError> {
+    input.map(|agreed| time::moment("agreed_time", agreed)).transpose()
 }
 
 /// Converts the request's `another` flag, which lets a patient have a second, conflicting booking.
 /// If the cluster's feature level does not reject such conflicts yet, the flag has no effect, so it
 /// is left unset.
-fn allow_conflict_flag(view: &View, input: bool) -> AddedField<bool> {
-    AddedField((input && view.level().supports(Feature::PatientConflicts)).then_some(true))
+fn allow_conflict_flag(view: &View, input: bool) -> Option<bool> {
+    (input && view.level().supports(Feature::PatientConflicts)).then_some(true)
 }
 
 /// Parses a request to transfer a booking.
@@ -92,8 +89,8 @@ pub fn parse_transfer(
         commitment: names::commitment("name", &input.name)?,
         candidates: parse_candidates(view, &input.candidates)?,
         arrival_seconds: input.arrival_seconds,
-        routes: AddedField(None),
-        options: AddedField((options != MoveOptions::default()).then_some(options)),
+        routes: None,
+        options: (options != MoveOptions::default()).then_some(options),
     })
 }
 

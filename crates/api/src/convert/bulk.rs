@@ -8,7 +8,7 @@ use crate::v1;
 use crate::validate::check_count;
 use ledger::Operation;
 use ledger::limits::{CANDIDATES_MAX, HOLD_ITEMS_MAX, HOLD_SECONDS_DEFAULT};
-use ledger::model::{AddedField, CommitmentId, Place, Revision};
+use ledger::model::{CommitmentId, Place, Revision};
 use ledger::operations::{
     Arrive, Cancel, Confirm, Discharge, Extend, Fulfil, Hold, HoldItem, HoldOrBook, NoShow,
     Release, Transfer,
@@ -53,8 +53,8 @@ pub fn operation(operation: &v1::Operation) -> Result<Operation, FieldError> {
             commitment: commitment(&transfer.id),
             candidates: parse_places("transfer", &transfer.candidates)?,
             arrival_seconds: transfer.arrival_seconds,
-            routes: AddedField(None),
-            options: AddedField(None),
+            routes: None,
+            options: None,
         }),
     })
 }
@@ -86,10 +86,10 @@ fn parse_hold(outer: &str, input: &v1::BulkTake, terms: HoldOrBook) -> Result<Ho
         triage: request::parse_triage("triage", input.triage)
             .map_err(|error| error.within(outer))?,
         request_consent: input.ask_person,
-        allow_conflict: AddedField(input.another.then_some(true)),
-        agreed: AddedField(None),
-        visit: AddedField(None),
-        summary: AddedField(None),
+        allow_conflict: input.another.then_some(true),
+        agreed: None,
+        visit: None,
+        summary: None,
     })
 }
 

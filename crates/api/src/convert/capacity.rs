@@ -8,8 +8,8 @@ use crate::{names, time, v1};
 use i18n::t;
 use ledger::limits::{REPORT_EXCEPTIONS_MAX, SILENT_AFTER_SECONDS, STALE_AFTER_SECONDS};
 use ledger::model::{
-    AddedField, Bed, BedCount, BedState, Board, Feature, Moment, Prehashed, Registered, Service,
-    ServiceId, Text, Ward,
+    Bed, BedCount, BedState, Board, Feature, Moment, Prehashed, Registered, Service, ServiceId,
+    Text, Ward,
 };
 use ledger::operations::{Acknowledge, CountBeds, Report};
 use ledger::{Rejection, View};
@@ -39,8 +39,8 @@ pub fn parse_report(view: &View, input: &v1::Report) -> Result<Report, InputErro
         available: input.available,
         accounted_through: input.accounted_through,
         exceptions: input.exceptions.clone(),
-        counted: AddedField(parse_count_time(input.counted_time.as_ref())?),
-        board: AddedField(board.map(Prehashed::new)),
+        counted: parse_count_time(input.counted_time.as_ref())?,
+        board: board.map(Prehashed::new),
     })
 }
 
@@ -77,7 +77,7 @@ fn parse_bed(input: &v1::Bed) -> Result<Bed, FieldError> {
 /// Converts a ward's bed board to messages. The caller must check who may see it.
 #[must_use]
 pub fn board_message(ward: &Ward) -> Vec<v1::Bed> {
-    let beds = ward.board.0.iter().flat_map(|board| &board.beds);
+    let beds = ward.board.iter().flat_map(|board| &board.beds);
     beds.map(|bed| v1::Bed {
         label: bed.label.to_string(),
         state: bed.state as i32,
@@ -260,7 +260,7 @@ pub fn message(view: &View, id: ServiceId, service: &Service, now: Moment) -> Op
         requested_beds: ward.requested_beds(),
         claimed_beds: ward.claim.map(|claim| claim.beds),
         reported_available: report.map(|report| report.available),
-        counted_time: ward.counted.0.and_then(time::timestamp),
+        counted_time: ward.counted.and_then(time::timestamp),
         board: Vec::new(),
     })
 }

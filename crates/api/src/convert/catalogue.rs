@@ -10,9 +10,9 @@ use ledger::limits::{
     ALIASES_PER_FACILITY_MAX, NAME_BYTES_MAX, SERVICES_PER_FACILITY_MAX, TELEPHONE_BYTES_MAX,
 };
 use ledger::model::{
-    AddedField, Alias, Clues, EnvelopeKey, Facility, FacilityCapabilities, FacilityEdit,
-    FacilityId, FacilityProfile, FacilityStatus, Institution, InstitutionCode, Level, Moment,
-    Position, Service, ServiceCode, ServiceId, ServiceProfile, ServiceStatus, Text,
+    Alias, Clues, EnvelopeKey, Facility, FacilityCapabilities, FacilityEdit, FacilityId,
+    FacilityProfile, FacilityStatus, Institution, InstitutionCode, Level, Moment, Position,
+    Service, ServiceCode, ServiceId, ServiceProfile, ServiceStatus, Text,
 };
 use ledger::operations::{EditFacility, PutFacility, PutInstitution, PutService};
 use std::sync::Arc;
@@ -69,7 +69,7 @@ pub fn parse_edit(
     };
     if let Some(list) = &input.capabilities {
         let declared = diversion::parse_declared(&list.declared)?;
-        edit.capabilities = declared.0.or_else(|| Some(Arc::new(FacilityCapabilities::default())));
+        edit.capabilities = declared.or_else(|| Some(Arc::new(FacilityCapabilities::default())));
     }
 
     let facility = names::facility(view, "name", &input.name)?;
@@ -144,14 +144,10 @@ pub fn parse_institution(input: Option<&v1::Institution>) -> Result<PutInstituti
     let parse = || {
         let code = names::institution("name", &input.name)?;
         let holidays = input.holidays.as_ref().map(schedule::parse_holidays).transpose();
-        let holidays =
-            AddedField(holidays.map_err(|error| error.within("holidays"))?.map(Arc::new));
-        let institution = Institution {
-            name: parse_name(&input.display_name)?,
-            holidays,
-            changed: AddedField(None),
-        };
-        Ok(PutInstitution { code, institution, expected: AddedField(None) })
+        let holidays = holidays.map_err(|error| error.within("holidays"))?.map(Arc::new);
+        let institution =
+            Institution { name: parse_name(&input.display_name)?, holidays, changed: None };
+        Ok(PutInstitution { code, institution, expected: None })
     };
     parse().map_err(|error: FieldError| error.within("institution"))
 }
@@ -213,14 +209,14 @@ pub(crate) fn text<const MAX: usize>(field: &str, input: &str) -> Result<Text<MA
 fn parse_optional_text<const MAX: usize>(
     field: &str,
     input: &str,
-) -> Result<AddedField<Text<MAX>>, FieldError> {
+) -> Result<Option<Text<MAX>>, FieldError> {
     let input = Some(input).filter(|input| !input.is_empty());
-    input.map(|input| text(field, input)).transpose().map(AddedField)
+    input.map(|input| text(field, input)).transpose()
 }
 
 /// Returns the text, or an empty string if it is unset.
-pub(crate) fn text_or_empty<const MAX: usize>(text: &AddedField<Text<MAX>>) -> String {
-    text.0.as_deref().unwrap_or_default().to_owned()
+pub(crate) fn text_or_empty<const MAX: usize>(text: &Option<Text<MAX>>) -> String {
+    text.as_deref().unwrap_or_default().to_owned()
 }
 
 /// Parses a level of care.
@@ -244,7 +240,7 @@ pub fn institution_message(code: InstitutionCode, institution: &Institution) -> 
     v1::Institution {
         name: names::institution_name(code),
         display_name: institution.name.to_string(),
-        holidays: institution.holidays.0.as_ref().map(|holidays| v1::Holidays {
+        holidays: institution.holidays.as_ref().map(|holidays| v1::Holidays {
             days: holidays.days.iter().map(schedule::holiday_message).collect(),
         }),
     }

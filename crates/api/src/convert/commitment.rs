@@ -71,7 +71,7 @@ pub fn message(
     // An undone arrival leaves its time in the record.
     let has_come = matches!(commitment.status, Status::Arrived | Status::Ended(Ending::Fulfilled));
     let from = extras.transferred_from;
-    let successor = extras.successor.0;
+    let successor = extras.successor;
     let study = view.study_of(id);
     let window = if study.is_some() { view.result_window(id) } else { Default::default() };
     let modality = modality_and_contact(view, id).map(|(modality, _)| modality);
@@ -115,7 +115,7 @@ pub fn message(
         dispute_reason: text(extras.dispute.as_ref()),
         transferred_from: from.map_or_else(String::new, names::booking_name),
         undecided_time: extras.decision_deadline.and_then(time::timestamp),
-        attending_time: extras.attendance_confirmed_at.0.and_then(time::timestamp),
+        attending_time: extras.attendance_confirmed_at.and_then(time::timestamp),
         modality: modality.map_or(0, |modality| modality as i32),
         patient_waiting: live && modality == Some(Modality::Video) && has_patient_arrived(view, id),
         practitioner: view.practitioner(commitment.place).unwrap_or(0),
@@ -200,8 +200,8 @@ pub fn modality_and_contact_at(
     service: ledger::model::ServiceId,
     set: Option<Modality>,
 ) -> Option<(Modality, Option<&Contact>)> {
-    let timetable = view.service(service)?.timetable.0.as_ref();
-    let contact = timetable.and_then(|timetable| timetable.schedule.contact.0.as_ref());
+    let timetable = view.service(service)?.timetable.as_ref();
+    let contact = timetable.and_then(|timetable| timetable.schedule.contact.as_ref());
     let default_modality =
         contact.filter(|contact| contact.link.is_empty()).map(|_| Modality::Telephone);
     Some((set.or(default_modality).unwrap_or(Modality::Video), contact))

@@ -17,7 +17,7 @@ use ledger::operations::{PutOnCall, RecordCaseCall};
 
 /// Converts what is known of a referral's regulator, calls, texts and crew.
 pub(crate) fn message(view: &View, referral: &Referral) -> Option<v1::Coordination> {
-    let stored = referral.coordination.0.as_ref()?;
+    let stored = referral.coordination.as_ref()?;
     let assignment = view.case_assignment(referral).map(|it| v1::CaseAssignment {
         regulator: Some(staff_contact(view, it.regulator)),
         centre: facility_contact(view, it.centre),
@@ -91,8 +91,8 @@ pub fn facility_contact(view: &View, id: FacilityId) -> Option<v1::FacilityConta
     Some(v1::FacilityContact {
         name: names::facility_name(view, id),
         display_name: profile.name.to_string(),
-        telephone: profile.telephone.0.as_ref().map_or_else(String::new, ToString::to_string),
-        address: profile.address.0.as_ref().map_or_else(String::new, ToString::to_string),
+        telephone: profile.telephone.as_ref().map_or_else(String::new, ToString::to_string),
+        address: profile.address.as_ref().map_or_else(String::new, ToString::to_string),
         position: Some(place::position_message(profile.position)),
         entrance: facility.on_call().map_or_else(String::new, |it| it.entrance.to_string()),
         time_zone: profile.zone.to_string(),

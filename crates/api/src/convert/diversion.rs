@@ -8,7 +8,7 @@ use i18n::t;
 use ledger::View;
 use ledger::limits::{CAPABILITIES_MAX, CAPABILITY_CODE_BYTES_MAX, CAPABILITY_PERIODS_MAX};
 use ledger::model::{
-    AddedCapabilities, AddedField, Capability, CapabilityHours, CapabilitySet, DeclaredCapability,
+    AddedCapabilities, Capability, CapabilityHours, CapabilitySet, DeclaredCapability,
     FacilityCapabilities, FacilityId, FacilityProfile, Suspension, SuspensionReason,
     SuspensionTarget,
 };
@@ -36,7 +36,7 @@ pub fn check_known(
     capabilities: impl IntoIterator<Item = Capability>,
 ) -> Result<(), FieldError> {
     let all = || {
-        let added = view.policy().and_then(|(_, policy)| policy.capabilities.0.as_ref());
+        let added = view.policy().and_then(|(_, policy)| policy.capabilities.as_ref());
         Capability::standard().chain(added.into_iter().flat_map(|it| it.codes.iter().copied()))
     };
     let Some(unknown) = capabilities.into_iter().find(|one| all().all(|known| known != *one))
@@ -48,14 +48,14 @@ pub fn check_known(
     Err(FieldError::inconsistent(field, t!("diversion-code-unknown", code, known)))
 }
 
-pub(crate) fn parse_required(need: &v1::Need) -> Result<AddedField<CapabilitySet>, FieldError> {
+pub(crate) fn parse_required(need: &v1::Need) -> Result<Option<CapabilitySet>, FieldError> {
     if need.capabilities.is_empty() {
-        return Ok(AddedField(None));
+        return Ok(None);
     }
     if !matches!(need.kind, Some(v1::need::Kind::Bed(_))) {
         return Err(FieldError::inconsistent("capabilities", t!("diversion-beds-only")));
     }
-    Ok(AddedField(Some(parse_set("capabilities", &need.capabilities)?)))
+    Ok(Some(parse_set("capabilities", &need.capabilities)?))
 }
 
 pub(crate) fn parse_set(field: &str, codes: &[String]) -> Result<CapabilitySet, FieldError> {
@@ -68,9 +68,7 @@ pub(crate) fn parse_set(field: &str, codes: &[String]) -> Result<CapabilitySet, 
     Ok(set)
 }
 
-pub(crate) fn parse_added(
-    input: &[String],
-) -> Result<AddedField<Arc<AddedCapabilities>>, FieldError> {
+pub(crate) fn parse_added(input: &[String]) -> Result<Option<Arc<AddedCapabilities>>, FieldError> {
     check_max_count("capabilities", input.len(), CAPABILITIES_MAX)?;
     let mut codes = Vec::new();
     for code in input {
@@ -80,7 +78,7 @@ pub(crate) fn parse_added(
         }
         codes.push(capability);
     }
-    Ok(AddedField((!codes.is_empty()).then(|| Arc::new(AddedCapabilities { codes }))))
+    Ok((!codes.is_empty()).then(|| Arc::new(AddedCapabilities { codes })))
 }
 
 /// Parses a facility's capabilities. The caller adds the offsets of its time zone.
@@ -89,7 +87,7 @@ pub(crate) fn parse_added(
 /// Fails if a declaration is invalid or repeated, or if there are too many.
 pub fn parse_declared(
     input: &[v1::FacilityCapability],
-) -> Result<AddedField<Arc<FacilityCapabilities>>, FieldError> {
+) -> Result<Option<Arc<FacilityCapabilities>>, FieldError> {
     check_max_count("capabilities", input.len(), CAPABILITIES_MAX)?;
     let mut all = FacilityCapabilities::default();
     for (index, item) in input.iter().enumerate() {
@@ -100,7 +98,7 @@ pub fn parse_declared(
         }
         all.declared.push(declared);
     }
-    Ok(AddedField((!input.is_empty()).then(|| Arc::new(all))))
+    Ok((!input.is_empty()).then(|| Arc::new(all)))
 }
 
 fn parse_declaration(input: &v1::FacilityCapability) -> Result<DeclaredCapability, FieldError> {
@@ -142,7 +140,7 @@ pub(crate) fn declared_messages(profile: &FacilityProfile) -> Vec<v1::FacilityCa
         absent: declared.is_absent,
         hours: declared.hours.iter().map(period).collect(),
     };
-    profile.capabilities.0.iter().flat_map(|all| &all.declared).map(message).collect()
+    profile.capabilities.iter().flat_map(|all| &all.declared).map(message).collect()
 }
 
 /// Parses a request to suspend intake.

@@ -26,7 +26,6 @@ pub fn message(decryptor: &dyn Decryptor, view: &View, event: &Event) -> v1::Eve
         author: event.author.map(request::author_message),
         author_facility: event
             .caller_facility
-            .0
             .map_or_else(String::new, |id| names::facility_name(view, id)),
         policy_version: event.policy.map(|version| version.0),
         happening,
@@ -353,7 +352,7 @@ fn commitment_change(
         EventKind::Extended { commitment, deadline, is_booking } => {
             // Below feature level 12, the event does not say. All nodes must describe it alike, and
             // releases up to 1.1.0 report a hold.
-            let status = if is_booking.0 == Some(true) { Status::Booked } else { Status::Held };
+            let status = if *is_booking == Some(true) { Status::Booked } else { Status::Held };
             change_from_view(view, Kind::Extended, *commitment, status, *deadline)
         }
         EventKind::Arrived { commitment, crossing, .. } => {
@@ -469,7 +468,7 @@ fn grant_change(decryptor: &dyn Decryptor, view: &View, event: &EventKind) -> v1
     };
     let status = if *booked { Status::Booked } else { Status::Held };
     let from = transferred_from.map(names::booking_name);
-    let promised = visit.0.as_ref().and_then(|flags| flags.promised);
+    let promised = visit.as_ref().and_then(|flags| flags.promised);
     v1::CommitmentChange {
         number: *number,
         slot_start_time: time::timestamp(promised.unwrap_or(*start)),
@@ -478,8 +477,8 @@ fn grant_change(decryptor: &dyn Decryptor, view: &View, event: &EventKind) -> v1
         basis: basis.as_ref().map(request::basis_message),
         transferred_from: from.unwrap_or_default(),
         overcapacity: *overcapacity,
-        silent: visit.0.as_ref().is_some_and(|flags| flags.silent),
-        agreed_time: agreed.0.and_then(time::timestamp),
+        silent: visit.as_ref().is_some_and(|flags| flags.silent),
+        agreed_time: agreed.and_then(time::timestamp),
         reason: reason.as_ref().map_or_else(String::new, |it| reveal(decryptor, view, *person, it)),
         joint_index: group.index.into(),
         joint_count: group.count.into(),

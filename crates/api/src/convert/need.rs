@@ -9,8 +9,8 @@ use crate::{time, v1};
 use i18n::t;
 use ledger::View;
 use ledger::model::{
-    AddedField, AgeClass, AgeGroup, BedArea, Feature, Moment, Need, NeedKind, PathwayAnswer,
-    PatientTraits, Pregnancy, Sex, Triage,
+    AgeClass, AgeGroup, BedArea, Feature, Moment, Need, NeedKind, PathwayAnswer, PatientTraits,
+    Pregnancy, Sex, Triage,
 };
 
 /// Default search window for slots, in seconds: thirty days.
@@ -32,7 +32,7 @@ pub fn read(input: &v1::Need, now: Moment) -> Result<Need, FieldError> {
         capabilities: diversion::parse_required(input)?,
         pathway: pathway::parse_chosen(input)?,
         onset: pathway::parse_onset(input, now)?,
-        traits: AddedField(None),
+        traits: None,
     };
     Ok(need.with_traits(parse_traits(input)?))
 }
@@ -47,7 +47,7 @@ pub fn storable(view: &View, need: Need) -> Need {
     if view.level().supports(Feature::WardTable) {
         return need.with_pathway_answer(None);
     }
-    Need { traits: AddedField(None), ..need }
+    Need { traits: None, ..need }
 }
 
 /// Checks a need against the policy, and against the table of wards.
@@ -95,7 +95,7 @@ fn parse_traits(input: &v1::Need) -> Result<PatientTraits, FieldError> {
         age: parse_age_class(input, &bed)?,
         is_pregnant: input.pregnant,
         preferred: diversion::parse_set("preferred_capabilities", &input.preferred_capabilities)?,
-        pathway_answer: AddedField(parse_pathway_answer(input)?),
+        pathway_answer: parse_pathway_answer(input)?,
     })
 }
 
@@ -356,8 +356,8 @@ pub fn message(need: &Need) -> v1::Need {
         level: need.level as i32,
         sex: need.sex as i32,
         capabilities: need.required().iter().map(|it| it.to_string()).collect(),
-        pathway: need.pathway.0.map_or(0, |it| it as i32),
-        onset_time: need.onset.0.and_then(time::timestamp),
+        pathway: need.pathway.map_or(0, |it| it as i32),
+        onset_time: need.onset.and_then(time::timestamp),
         age_class: need.traits().age.map_or(0, |class| class as i32),
         pregnant: need.traits().is_pregnant,
         preferred_capabilities: pathway::codes(need.traits().preferred),

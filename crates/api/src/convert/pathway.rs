@@ -9,20 +9,20 @@ use i18n::{Texts, t};
 use ledger::View;
 use ledger::limits::REQUEST_SKEW_SECONDS_MAX;
 use ledger::model::{
-    AddedField, CapabilitySet, DisabledPathways, Moment, Need, Pathway, PathwayRule, PathwayTable,
-    Treatment, TreatmentTier,
+    CapabilitySet, DisabledPathways, Moment, Need, Pathway, PathwayRule, PathwayTable, Treatment,
+    TreatmentTier,
 };
 use prost_types::Duration;
 use std::sync::Arc;
 
-pub(crate) fn parse_chosen(need: &v1::Need) -> Result<AddedField<Pathway>, FieldError> {
+pub(crate) fn parse_chosen(need: &v1::Need) -> Result<Option<Pathway>, FieldError> {
     if need.pathway == 0 {
-        return Ok(AddedField(None));
+        return Ok(None);
     }
     if !matches!(need.kind, Some(v1::need::Kind::Bed(_))) {
         return Err(FieldError::inconsistent("pathway", t!("pathway-beds-only")));
     }
-    parse_optional(need.pathway).map(AddedField)
+    parse_optional(need.pathway)
 }
 
 /// Parses the field `pathway`, which may be unspecified.
@@ -33,16 +33,16 @@ pub fn parse_optional(number: i32) -> Result<Option<Pathway>, FieldError> {
     (number != 0).then(|| parse_enum("pathway", number, Pathway::from_number)).transpose()
 }
 
-pub(crate) fn parse_onset(need: &v1::Need, now: Moment) -> Result<AddedField<Moment>, FieldError> {
+pub(crate) fn parse_onset(need: &v1::Need, now: Moment) -> Result<Option<Moment>, FieldError> {
     let field = "onset_time";
-    let Some(input) = &need.onset_time else { return Ok(AddedField(None)) };
+    let Some(input) = &need.onset_time else { return Ok(None) };
     if need.pathway == 0 {
         return Err(FieldError::inconsistent(field, t!("pathway-onset-needs-pathway")));
     }
 
     let onset = time::moment(field, input)?;
     check_onset(onset, now).map_err(|texts| FieldError::inconsistent(field, texts))?;
-    Ok(AddedField(Some(onset)))
+    Ok(Some(onset))
 }
 
 /// Checks the time from which a pathway's limit runs.
@@ -73,7 +73,7 @@ pub fn parse_expected_tier(tier: i32) -> Result<TreatmentTier, FieldError> {
 /// # Errors
 /// Fails if the policy lacks it, or if the two together require too many added capabilities.
 pub fn check_defined(view: &View, need: &Need) -> Result<(), FieldError> {
-    if need.pathway.0.is_none() {
+    if need.pathway.is_none() {
         return Ok(());
     }
     let Some(rule) = view.pathway_rule(need) else {
@@ -88,9 +88,7 @@ pub fn check_defined(view: &View, need: &Need) -> Result<(), FieldError> {
     Ok(())
 }
 
-pub(crate) fn parse_table(
-    policy: &v1::Policy,
-) -> Result<AddedField<Arc<PathwayTable>>, FieldError> {
+pub(crate) fn parse_table(policy: &v1::Policy) -> Result<Option<Arc<PathwayTable>>, FieldError> {
     let mut rules: Vec<PathwayRule> = Vec::new();
     for (index, input) in policy.pathways.iter().enumerate() {
         let rule = parse_rule(input, &policy.capabilities)
@@ -114,9 +112,9 @@ pub(crate) fn parse_table(
         }
     }
 
-    let disabled = AddedField((!pathways.is_empty()).then_some(DisabledPathways { pathways }));
+    let disabled = (!pathways.is_empty()).then_some(DisabledPathways { pathways });
     let table = PathwayTable { rules, disabled };
-    Ok(AddedField((table != PathwayTable::default()).then(|| Arc::new(table))))
+    Ok((table != PathwayTable::default()).then(|| Arc::new(table)))
 }
 
 fn parse_rule(input: &v1::PathwayRule, added: &[String]) -> Result<PathwayRule, FieldError> {
@@ -141,8 +139,8 @@ fn parse_rule(input: &v1::PathwayRule, added: &[String]) -> Result<PathwayRule, 
         limit_seconds,
         fallback: parse_known("fallback", &input.fallback, added)?,
         is_approved: input.approved,
-        onset_limit_seconds: AddedField(onset_limit),
-        door_seconds: AddedField(door),
+        onset_limit_seconds: onset_limit,
+        door_seconds: door,
     })
 }
 
@@ -195,8 +193,8 @@ pub fn rule_message(rule: PathwayRule) -> v1::PathwayRule {
         pathway: rule.pathway as i32,
         capabilities: codes(rule.primary),
         within: Some(duration(rule.limit_seconds)),
-        within_onset: rule.onset_limit_seconds.0.map(duration),
-        door_to_treatment: rule.door_seconds.0.map(duration),
+        within_onset: rule.onset_limit_seconds.map(duration),
+        door_to_treatment: rule.door_seconds.map(duration),
         fallback: codes(rule.fallback),
         approved: rule.is_approved,
     }
@@ -209,6 +207,6 @@ pub fn treatment_message(treatment: Treatment) -> v1::Treatment {
         tier: treatment.tier as i32,
         capabilities: codes(treatment.capabilities),
         limit_seconds: treatment.limit_seconds,
-        door_seconds: treatment.door_seconds.0.unwrap_or(0),
+        door_seconds: treatment.door_seconds.unwrap_or(0),
     }
 }

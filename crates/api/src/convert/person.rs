@@ -246,8 +246,8 @@ pub fn representation(entry: &Representation) -> v1::Representation {
         kind: entry.kind as i32,
         until_date: time::day_text(entry.until),
         unconfirmed: !entry.is_confirmed(),
-        recorded_by: entry.witnesses.0.map(|it| request::author_message(it.recorded_by)),
-        confirmed_by: entry.witnesses.0.and_then(|it| it.confirmed_by).map(request::author_message),
+        recorded_by: entry.witnesses.map(|it| request::author_message(it.recorded_by)),
+        confirmed_by: entry.witnesses.and_then(|it| it.confirmed_by).map(request::author_message),
     }
 }
 
@@ -255,8 +255,8 @@ pub fn representation(entry: &Representation) -> v1::Representation {
 #[must_use]
 pub fn consent_message(view: &View, id: ConsentId, consent: &Consent) -> v1::Consent {
     let statement = v1::Utterance { channel: consent.channel as i32, witness: consent.witness };
-    let attestation = consent.attestation.0;
-    let dispute = consent.dispute.0;
+    let attestation = consent.attestation;
+    let dispute = consent.dispute;
     let facility = attestation.and_then(|attestation| attestation.facility);
     let countersigner = attestation.and_then(|attestation| attestation.countersigned_by);
     v1::Consent {

@@ -137,7 +137,7 @@ fn legal_basis_change(
                 purposes: person::purposes_message(*purposes),
                 until_time: time::timestamp(*until),
                 channel: *channel as i32,
-                evidence: evidence.0.map_or(0, |evidence| evidence as i32),
+                evidence: evidence.map_or(0, |evidence| evidence as i32),
                 ..numbered(Kind::ConsentGranted, consent.0)
             }
         }

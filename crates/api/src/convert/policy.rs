@@ -7,7 +7,7 @@ use crate::{time, v1};
 use ledger::View;
 use ledger::limits::{COHORTS_MAX, FEED_SENDERS_MAX, MEXICAN_STATE_COUNT, POLICY_RULES_MAX};
 use ledger::model::{
-    Action, Actions, AddedField, BasisKind, Cohort, Detour, Disposition, EvidenceRules, Feeders,
+    Action, Actions, BasisKind, Cohort, Detour, Disposition, EvidenceRules, Feeders,
     InstitutionCode, JournalDays, Moment, Policy, Purposes, QueueRule, Role, Roles, Routing, Rule,
     Text,
 };
@@ -100,22 +100,19 @@ fn parse_policy(input: &v1::Policy) -> Result<Policy, FieldError> {
         routing: input.routing.as_ref().map_or_else(|| Ok(Routing::standard()), parse_routing)?,
         journal_days: JournalDays(narrow("journal_days", input.journal_days)?),
         referral: referral_times::read(input.referral.as_ref())?.into(),
-        overdue_seconds: AddedField(match &input.overdue_within {
+        overdue_seconds: match &input.overdue_within {
             Some(input) => Some(parse_seconds("overdue_within", Some(input))?),
             None => None,
-        }),
-        evidence: AddedField(input.evidence.as_ref().map(parse_evidence_rules).transpose()?),
+        },
+        evidence: input.evidence.as_ref().map(parse_evidence_rules).transpose()?,
         feeders: parse_feeders(&input.affiliation_feeders)?,
         capabilities: diversion::parse_added(&input.capabilities)?,
         pathways: pathway::parse_table(input)?,
-        enforce_jobs: AddedField(input.enforce_jobs),
-        ended_consent_days: AddedField(
-            Some(narrow::<u16>("ended_consent_days", input.ended_consent_days)?)
-                .filter(|days| *days > 0),
-        ),
-        details_days: AddedField(
-            Some(narrow::<u16>("details_days", input.details_days)?).filter(|days| *days > 0),
-        ),
+        enforce_jobs: input.enforce_jobs,
+        ended_consent_days: Some(narrow::<u16>("ended_consent_days", input.ended_consent_days)?)
+            .filter(|days| *days > 0),
+        details_days: Some(narrow::<u16>("details_days", input.details_days)?)
+            .filter(|days| *days > 0),
     })
 }
 
@@ -130,14 +127,14 @@ fn parse_evidence_rules(input: &v1::EvidenceRules) -> Result<EvidenceRules, Fiel
     })
 }
 
-fn parse_feeders(input: &[v1::Author]) -> Result<AddedField<Arc<Feeders>>, FieldError> {
+fn parse_feeders(input: &[v1::Author]) -> Result<Option<Arc<Feeders>>, FieldError> {
     check_max_count("affiliation_feeders", input.len(), FEED_SENDERS_MAX)?;
     let mut authors = Vec::new();
     for (index, author) in input.iter().enumerate() {
         let author = request::author(Some(author));
         authors.extend(author.map_err(|error| error.within_item("affiliation_feeders", index))?);
     }
-    Ok(AddedField((!authors.is_empty()).then(|| Arc::new(Feeders { all: authors }))))
+    Ok((!authors.is_empty()).then(|| Arc::new(Feeders { all: authors })))
 }
 
 fn parse_routing(input: &v1::Routing) -> Result<Routing, FieldError> {
@@ -160,7 +157,7 @@ fn parse_routing(input: &v1::Routing) -> Result<Routing, FieldError> {
             divergence_seconds: input.divergence_seconds,
             crossing_seconds: input.crossing_seconds,
             newcomer_seconds: input.newcomer_seconds,
-            queues: AddedField(input.queues.map(parse_queue_rule).transpose()?),
+            queues: input.queues.map(parse_queue_rule).transpose()?,
         })
     };
     read().map_err(|error: FieldError| error.within("routing"))
@@ -170,8 +167,8 @@ fn parse_queue_rule(input: v1::QueueRule) -> Result<QueueRule, FieldError> {
     let rate = narrow::<u8>("default_emergencies_per_hour", input.default_emergencies_per_hour);
     Ok(QueueRule {
         default_rate: rate.map_err(|error| error.within("queues"))?,
-        approved: AddedField(input.approved.then_some(true)),
-        disabled: AddedField(input.disabled.then_some(true)),
+        approved: input.approved.then_some(true),
+        disabled: input.disabled.then_some(true),
     })
 }
 
@@ -238,7 +235,7 @@ fn moment(
 #[must_use]
 pub fn active_message(view: &View) -> Option<v1::Policy> {
     let (_, policy) = view.policy()?;
-    let queues = AddedField(view.queue_rule()).or(&policy.routing.queues);
+    let queues = view.queue_rule().or(policy.routing.queues);
     Some(v1::Policy {
         pathways: view.pathway_rules().map(pathway::rule_message).collect(),
         routing: Some(routing_message(&Routing { queues, ..policy.routing.clone() })),
@@ -254,7 +251,7 @@ pub fn message(policy: &Policy) -> v1::Policy {
         .into_iter()
         .filter(|role| policy.order_roles.has(*role));
     let unaffiliated = policy.unaffiliated.as_ref();
-    let table = policy.pathways.0.as_deref().cloned().unwrap_or_default();
+    let table = policy.pathways.as_deref().cloned().unwrap_or_default();
     v1::Policy {
         source: policy.source.to_string(),
         rules: policy.rules.iter().map(rule_message).collect(),
@@ -274,22 +271,21 @@ pub fn message(policy: &Policy) -> v1::Policy {
         credential_days: policy.credential_days.into(),
         cohorts: policy.cohorts.iter().map(cohort_message).collect(),
         journal_days: policy.journal_days.0.into(),
-        details_days: policy.details_days.0.map_or(0, u32::from),
+        details_days: policy.details_days.map_or(0, u32::from),
         capabilities: policy
             .capabilities
-            .0
             .iter()
             .flat_map(|added| &added.codes)
             .map(ToString::to_string)
             .collect(),
         disabled_pathways: table.disabled().iter().map(|it| *it as i32).collect(),
         pathways: table.rules.into_iter().map(pathway::rule_message).collect(),
-        enforce_jobs: policy.enforce_jobs.0,
-        ended_consent_days: policy.ended_consent_days.0.map_or(0, u32::from),
+        enforce_jobs: policy.enforce_jobs,
+        ended_consent_days: policy.ended_consent_days.map_or(0, u32::from),
         routing: Some(routing_message(&policy.routing)),
         referral: Some(referral_times::message(&policy.referral)),
-        overdue_within: policy.overdue_seconds.0.and_then(length),
-        evidence: policy.evidence.0.map(|rules| v1::EvidenceRules {
+        overdue_within: policy.overdue_seconds.and_then(length),
+        evidence: policy.evidence.map(|rules| v1::EvidenceRules {
             staff_statement: person::purposes_message(rules.staff_statement),
             countersigned: person::purposes_message(rules.countersigned),
         }),
@@ -320,7 +316,7 @@ fn routing_message(routing: &Routing) -> v1::Routing {
         divergence_seconds: routing.divergence_seconds,
         crossing_seconds: routing.crossing_seconds,
         newcomer_seconds: routing.newcomer_seconds,
-        queues: routing.queues.0.map(queue_rule_message),
+        queues: routing.queues.map(queue_rule_message),
     }
 }
 

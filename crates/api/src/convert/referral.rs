@@ -7,8 +7,8 @@ use crate::{names, time, v1};
 use ledger::View;
 use ledger::limits::OFFER_CANDIDATES_MAX;
 use ledger::model::{
-    Acceptance, AddedField, DeclineReason, FacilityId, Feature, Intake, Moment, Need, Place,
-    Position, ReturnReason, Stage, Suggestion, Triage,
+    Acceptance, DeclineReason, FacilityId, Feature, Intake, Moment, Need, Place, Position,
+    ReturnReason, Stage, Suggestion, Triage,
 };
 use ledger::operations::{
     AdvanceReferral, AnswerOffer, CloseReferral, EarlyCloseReason, InitialOffering, OfferReply,
@@ -40,10 +40,10 @@ pub fn parse_request(
         need,
         triage,
         suggested: resolve_suggestion(input.suggestion.as_ref(), input.findings.as_ref())?,
-        known_at: AddedField(resolve_facility(view, "known_at", &input.known_at)?),
+        known_at: resolve_facility(view, "known_at", &input.known_at)?,
         initial_offering: InitialOffering::default(),
-        summary: AddedField(None),
-        allow_conflict: AddedField(allows_conflict.then_some(true)),
+        summary: None,
+        allow_conflict: allows_conflict.then_some(true),
     })
 }
 
@@ -317,7 +317,7 @@ pub fn parse_set_intake(
 fn parse_intake(input: &v1::Intake) -> Result<Intake, FieldError> {
     let reserved = narrow::<u16>("reserved_beds", input.reserved_beds);
     let accepts = if input.automatic { Acceptance::Automatic } else { Acceptance::Manual };
-    let order_required = AddedField(input.order_required);
+    let order_required = input.order_required;
     Ok(Intake { sex: need::sex("sex", input.sex)?, reserved: reserved?, accepts, order_required })
 }
 

@@ -54,7 +54,7 @@ fn change_details(view: &View, change: &ReferralEvent) -> v1::ReferralChange {
         ReferralEvent::Advanced { stage: to, announced, arrived, .. } => v1::ReferralChange {
             stage: stage(*to).into(),
             announced_time: time::timestamp(*announced),
-            arrive_time: arrived.0.and_then(time::timestamp),
+            arrive_time: arrived.and_then(time::timestamp),
             ..empty_change(Kind::Advanced)
         },
         ReferralEvent::Escalated { stage: escalated_stage } => v1::ReferralChange {

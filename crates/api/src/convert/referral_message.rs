@@ -78,7 +78,7 @@ pub fn summary_message(view: &View, id: ReferralId, referral: &Referral) -> v1::
     let facility =
         |id: Option<FacilityId>| id.map_or_else(String::new, |id| names::facility_name(view, id));
     let to_timestamp = |moment: Moment| time::timestamp(moment);
-    let member = referral.member.0.as_deref();
+    let member = referral.member.as_deref();
     let offered_facility =
         referral.offers.last().and_then(|offer| service_facility(view, offer.service));
     v1::Referral {
@@ -280,7 +280,7 @@ pub fn offer(view: &View, offer: &Offer) -> v1::Offer {
         number: offer.number,
         start_time: time::timestamp(view.slot_start_of(offer.place)),
         arrival_seconds: offer.arrival_seconds,
-        basis: offer.basis.0.as_ref().map(request::basis_message),
+        basis: offer.basis.as_ref().map(request::basis_message),
         ..offer_message(view, offer.service, offer.place, offer.kind, offer.deadline, offer.answer)
     }
 }
@@ -360,8 +360,8 @@ pub fn decision_message(view: &View, routing_decision: &Decision) -> v1::Decisio
         excluded_wards: wards.collect(),
         emergency: routing_decision.emergency,
         check: v1::DecisionCheck::Unspecified.into(),
-        within_seconds: routing_decision.radius_seconds.0,
-        treatment: routing_decision.treatment.0.map(pathway::treatment_message),
+        within_seconds: routing_decision.radius_seconds,
+        treatment: routing_decision.treatment.map(pathway::treatment_message),
     }
 }
 
@@ -373,8 +373,8 @@ pub fn decision_row(view: &View, row: &RankedCandidate) -> v1::DecisionRow {
         service_number: row.service.0,
         distance_metres: row.metres,
         way_seconds: row.travel_seconds,
-        travel_measured: row.travel_measured.0.unwrap_or_default(),
-        offline_seconds: row.offline_seconds.0.unwrap_or(0),
+        travel_measured: row.travel_measured.unwrap_or_default(),
+        offline_seconds: row.offline_seconds.unwrap_or(0),
         wait_seconds: row.wait_seconds,
         load_permille: row.load_permille.into(),
         heard_seconds: row.report_age_seconds,

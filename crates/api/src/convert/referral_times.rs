@@ -5,9 +5,7 @@ use crate::input::{FieldError, Problem};
 use crate::v1;
 use crate::validate::{check_max_count, narrow};
 use ledger::limits::{REFERRAL_INSTITUTIONS_MAX, ROUTINE_WORKING_DAYS_MAX};
-use ledger::model::{
-    AddedField, ByTriage, InstitutionTimes, Overcapacity, ReferralTimes, SearchRadius,
-};
+use ledger::model::{ByTriage, InstitutionTimes, Overcapacity, ReferralTimes, SearchRadius};
 
 /// Parses the referral time limits, or returns the defaults if unset. The ledger checks whether
 /// they are feasible.
@@ -37,11 +35,9 @@ fn parse_times(input: &v1::ReferralTimes) -> Result<ReferralTimes, FieldError> {
         triage_seconds: input.triage_seconds,
         return_seconds: input.return_seconds,
         expire_seconds: input.expire_seconds,
-        search_radius: AddedField(reach.map_err(|error| error.within("reach"))?),
-        overcapacity: AddedField(overcapacity_rule.map_err(|error| error.within("overcapacity"))?),
-        routine_working_days: AddedField(
-            input.routine_working_days.map(parse_working_days).transpose()?,
-        ),
+        search_radius: reach.map_err(|error| error.within("reach"))?,
+        overcapacity: overcapacity_rule.map_err(|error| error.within("overcapacity"))?,
+        routine_working_days: input.routine_working_days.map(parse_working_days).transpose()?,
     })
 }
 
@@ -102,13 +98,13 @@ pub(crate) fn message(times: &ReferralTimes) -> v1::ReferralTimes {
         triage_seconds: times.triage_seconds,
         return_seconds: times.return_seconds,
         expire_seconds: times.expire_seconds,
-        routine_working_days: times.routine_working_days.0.map(u32::from),
-        reach: times.search_radius.0.map(|reach| v1::Reach {
+        routine_working_days: times.routine_working_days.map(u32::from),
+        reach: times.search_radius.map(|reach| v1::Reach {
             way: Some(triage_seconds_message(reach.radius)),
             stay: Some(triage_seconds_message(reach.widen_after)),
             growth: reach.growth.into(),
         }),
-        overcapacity: times.overcapacity.0.as_ref().map(|overcapacity_rule| v1::Overcapacity {
+        overcapacity: times.overcapacity.as_ref().map(|overcapacity_rule| v1::Overcapacity {
             way_seconds: overcapacity_rule.extra_travel_seconds,
             beds: overcapacity_rule.beds,
             reason: overcapacity_rule.reason.to_string(),

@@ -6,8 +6,8 @@ use crate::v1;
 use crate::validate::parse_enum;
 use ledger::View;
 use ledger::model::{
-    AddedField, Author, Basis, ExpectedRevision, Feature, Moment, PersonId, PolicyVersion,
-    Revision, Role, Triage, uuid_millis,
+    Author, Basis, ExpectedRevision, Feature, Moment, PersonId, PolicyVersion, Revision, Role,
+    Triage, uuid_millis,
 };
 use prost::bytes::Bytes;
 use std::num::NonZeroU128;
@@ -43,11 +43,11 @@ pub const fn row_uuid(batch: u128, row: u32) -> u128 {
 
 /// Converts an expected revision. It is dropped if the cluster does not record changes yet.
 #[must_use]
-pub fn expected_revision(view: &View, input: Option<u64>) -> AddedField<ExpectedRevision> {
+pub fn expected_revision(view: &View, input: Option<u64>) -> Option<ExpectedRevision> {
     if !view.level().supports(Feature::ExpectedRevisions) {
-        return AddedField(None);
+        return None;
     }
-    AddedField(input.map(|read| ExpectedRevision { read: Revision(read) }))
+    input.map(|read| ExpectedRevision { read: Revision(read) })
 }
 
 /// Parses the author of a request. Returns `None` if unset.

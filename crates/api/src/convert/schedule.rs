@@ -10,8 +10,7 @@ use ledger::limits::{
     SLOT_CAPACITY_MAX,
 };
 use ledger::model::{
-    AddedField, Closure, Contact, Day, Holiday, Holidays, Quotas, Schedule, Shift, Text,
-    WaitingHours,
+    Closure, Contact, Day, Holiday, Holidays, Quotas, Schedule, Shift, Text, WaitingHours,
 };
 
 /// Default booking horizon, in days.
@@ -53,9 +52,9 @@ pub fn updated_schedule(
     if let Some(percent) = input.overbooking_max_percent {
         let max_percent =
             check_range("overbooking_max_percent", percent, 0, OVERBOOKING_PERCENT_MAX.into())?;
-        schedule.overbooking.0 = (max_percent > 0).then_some(max_percent as u8);
+        schedule.overbooking = (max_percent > 0).then_some(max_percent as u8);
     }
-    schedule.contact.0 = parse_contact(input, schedule.contact.0.take())?;
+    schedule.contact = parse_contact(input, schedule.contact.take())?;
     Ok(schedule)
 }
 
@@ -98,7 +97,7 @@ fn parse_contact_text(
 
 /// Parses how many of a shift's slots are reserved for each quota (walk-in, desk, app, first visit,
 /// follow-up). The total may not exceed `slots`, the number of slots in the shift.
-fn parse_quotas(input: v1::Quotas, slots: u16) -> Result<AddedField<Quotas>, FieldError> {
+fn parse_quotas(input: v1::Quotas, slots: u16) -> Result<Option<Quotas>, FieldError> {
     let counts = [input.walk_in, input.desk, input.app, input.first_visit, input.follow_up];
     let sum: u64 = counts.into_iter().map(u64::from).sum();
     if sum > slots.into() {
@@ -106,7 +105,7 @@ fn parse_quotas(input: v1::Quotas, slots: u16) -> Result<AddedField<Quotas>, Fie
         return Err(FieldError::inconsistent("quotas", texts));
     }
     let [walk_in, desk, app, first_visit, follow_up] = counts.map(|count| count as u16);
-    Ok(AddedField((sum > 0).then_some(Quotas { walk_in, desk, app, first_visit, follow_up })))
+    Ok((sum > 0).then_some(Quotas { walk_in, desk, app, first_visit, follow_up }))
 }
 
 /// Parses a recurring shift.
@@ -223,7 +222,7 @@ fn parse_absence(input: &v1::Absence, practitioner: u32) -> Result<Closure, Fiel
     let from_minute = check_range("from_minute", input.from_minute, 0, DAY_MINUTES - 1)?;
     let earliest_end = if from_minute == 0 { 0 } else { from_minute + 1 };
     let until_minute = check_range("until_minute", input.until_minute, earliest_end, DAY_MINUTES)?;
-    let practitioner = AddedField(Some(practitioner));
+    let practitioner = Some(practitioner);
     Ok(Closure { first, last, from_minute, until_minute, practitioner })
 }
 
@@ -237,7 +236,7 @@ fn parse_span(input: &v1::Shift) -> Result<Closure, FieldError> {
     let from_minute = check_range("from_minute", input.from_minute, 0, DAY_MINUTES - 1)?;
     let until_minute =
         check_range("until_minute", input.until_minute, 0, DAY_MINUTES)? % DAY_MINUTES;
-    let practitioner = AddedField(Some(input.practitioner).filter(|number| *number > 0));
+    let practitioner = Some(input.practitioner).filter(|number| *number > 0);
     Ok(Closure { first, last, from_minute, until_minute, practitioner })
 }
 
@@ -345,9 +344,9 @@ pub fn message(schedule: &Schedule) -> v1::Schedule {
         undoable_imports: imports.filter(|one| one.can_undo).map(|one| one.practitioner).collect(),
         horizon_days: schedule.horizon_days.into(),
         release_minute: schedule.release_minute.into(),
-        overbooking_max_percent: schedule.overbooking.0.unwrap_or(0).into(),
-        has_video_link: schedule.contact.0.as_ref().is_some_and(|item| !item.link.is_empty()),
-        has_telephone: schedule.contact.0.as_ref().is_some_and(|item| !item.telephone.is_empty()),
+        overbooking_max_percent: schedule.overbooking.unwrap_or(0).into(),
+        has_video_link: schedule.contact.as_ref().is_some_and(|item| !item.link.is_empty()),
+        has_telephone: schedule.contact.as_ref().is_some_and(|item| !item.telephone.is_empty()),
         ..Default::default()
     }
 }
@@ -364,7 +363,7 @@ pub(crate) fn exception_message(
         until_minute: period.until_minute.into(),
         slot_minutes: slot_minutes.into(),
         capacity: capacity.into(),
-        practitioner: period.practitioner.0.unwrap_or(0),
+        practitioner: period.practitioner.unwrap_or(0),
         imported: false,
     }
 }
@@ -382,8 +381,8 @@ pub(crate) fn shift_message(shift: &Shift) -> v1::Shift {
         first_date: if shift.first == Day(0) { String::new() } else { time::day_text(shift.first) },
         last_date: time::day_text(shift.last),
         on_holidays: shift.on_holidays,
-        practitioner: shift.practitioner.0.unwrap_or(0),
-        quotas: shift.quotas.0.map(|reserved| v1::Quotas {
+        practitioner: shift.practitioner.unwrap_or(0),
+        quotas: shift.quotas.map(|reserved| v1::Quotas {
             walk_in: reserved.walk_in.into(),
             desk: reserved.desk.into(),
             app: reserved.app.into(),

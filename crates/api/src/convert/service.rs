@@ -102,6 +102,6 @@ pub const fn intake_message(intake: Intake) -> v1::Intake {
         sex: intake.sex as i32,
         reserved_beds: intake.reserved as u32,
         automatic: matches!(intake.accepts, Acceptance::Automatic),
-        order_required: intake.order_required.0,
+        order_required: intake.order_required,
     }
 }

@@ -6,8 +6,7 @@ use crate::input::{FieldError, InputError, Problem};
 use crate::{free_text, names, time, v1};
 use i18n::t;
 use ledger::model::{
-    AccountChange, AddedField, Author, Day, DisplayName, FindingId, FindingRule, Role, StaffMember,
-    Text,
+    AccountChange, Author, Day, DisplayName, FindingId, FindingRule, Role, StaffMember, Text,
 };
 use ledger::{StaffEvent, View};
 use v1::cluster_change::Kind;
@@ -56,7 +55,7 @@ pub fn display_name(
 ) -> Result<Option<DisplayName>, FieldError> {
     let text = parse_visible_text("display_name.text", &input.text)?;
     let room = parse_visible_text("display_name.room", &input.room)?;
-    let practitioner = AddedField(input.practitioner.filter(|number| *number > 0));
+    let practitioner = input.practitioner.filter(|number| *number > 0);
     let inconsistent = |field, texts| Err(FieldError::new(field, Problem::Inconsistent(texts)));
     match member {
         StaffMember::Login { author } if author.role == Role::Citizen => {
@@ -65,10 +64,10 @@ pub fn display_name(
         StaffMember::Login { .. } if !room.is_empty() => {
             inconsistent("display_name.room", t!("staff-login-has-no-room").into())
         }
-        StaffMember::Practitioner { .. } if practitioner.0.is_some() => {
+        StaffMember::Practitioner { .. } if practitioner.is_some() => {
             inconsistent("display_name.practitioner", t!("staff-practitioner-needs-login").into())
         }
-        _ if text.is_empty() && practitioner.0.is_some() => {
+        _ if text.is_empty() && practitioner.is_some() => {
             Err(FieldError::new("display_name.text", Problem::Missing))
         }
         _ if text.is_empty() && room.is_empty() => Ok(None),
@@ -103,7 +102,7 @@ pub fn display_name_message(name: &DisplayName) -> v1::DisplayName {
     v1::DisplayName {
         text: name.text.to_string(),
         room: name.room.to_string(),
-        practitioner: name.practitioner.0,
+        practitioner: name.practitioner,
     }
 }
 
@@ -149,7 +148,7 @@ pub(super) fn cluster_change(
 ) -> Option<v1::ClusterChange> {
     let (kind, name, text) = match event {
         StaffEvent::NamePut { member, name: Some(DisplayName { text, room, practitioner }) } => {
-            let number = practitioner.0.map(|number| format!("practitioners/{number}"));
+            let number = practitioner.map(|number| format!("practitioners/{number}"));
             let parts = [&**text, &**room].into_iter().chain(number.as_deref());
             let parts = parts.filter(|part| !part.is_empty());
             (Kind::DisplayNamePut, member_name(view, *member), Vec::from_iter(parts).join(", "))

@@ -31,11 +31,7 @@ pub(crate) fn ledger() -> Ledger {
         capacity: 1,
     };
     let operations = [
-        Operation::PutInstitution(PutInstitution {
-            code,
-            institution,
-            expected: ledger::model::AddedField(None),
-        }),
+        Operation::PutInstitution(PutInstitution { code, institution, expected: None }),
         Operation::PutFacility(PutFacility::example("OCIMB000010", services)),
         Operation::PutFacility(PutFacility::example("OCIMB000022", Vec::new())),
         Operation::PublishAgenda(PublishAgenda { service: ServiceId(1), shape }),

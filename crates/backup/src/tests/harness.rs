@@ -289,7 +289,7 @@ impl Node {
             self.apply(Operation::PutInstitution(PutInstitution {
                 code,
                 institution,
-                expected: ledger::model::AddedField(None),
+                expected: None,
             }));
         }
     }

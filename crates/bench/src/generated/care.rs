@@ -4,8 +4,8 @@
 use super::{GeneratedCountry, appointment_need, institution, person_id};
 use identity::{Binding, Keys};
 use ledger::model::{
-    AddedField, Case, Clave, Day, DocumentKind, FacilityId, Medicine, MedicineId, Need, PersonId,
-    Place, ServiceKind, SlotId, Specialty, StudyOrder, Text, Triage,
+    Case, Clave, Day, DocumentKind, FacilityId, Medicine, MedicineId, Need, PersonId, Place,
+    ServiceKind, SlotId, Specialty, StudyOrder, Text, Triage,
 };
 use ledger::operations::{
     AnswerOffer, BookStudy, EnterLine, InitialOffering, OfferReply, PublishDocument, PutMedicines,
@@ -127,10 +127,10 @@ impl GeneratedCountry {
             need,
             triage: Some(triage),
             suggested: None,
-            known_at: AddedField(None),
+            known_at: None,
             initial_offering: InitialOffering(None),
-            summary: AddedField(None),
-            allow_conflict: AddedField(None),
+            summary: None,
+            allow_conflict: None,
         };
         let Done::Referral { referral, .. } = self.apply(Operation::RequestReferral(request))?
         else {
@@ -145,12 +145,7 @@ impl GeneratedCountry {
 
         let case = Case::OfReferral { referral };
         let value = keys.encrypt(Binding::Summary(case), SUMMARY.as_bytes());
-        self.apply(Operation::PutSummary(PutSummary {
-            case,
-            value,
-            age: AddedField(None),
-            whole: AddedField(None),
-        }))
+        self.apply(Operation::PutSummary(PutSummary { case, value, age: None, whole: None }))
     }
 
     fn add_study(&mut self, keys: &Keys) -> io::Result<Done> {
@@ -185,7 +180,7 @@ impl GeneratedCountry {
             result_seconds: 3_600,
             replaces: None,
             without_visit: Default::default(),
-            order: AddedField(Some(Arc::new(order))),
+            order: Some(Arc::new(order)),
         }))
     }
 

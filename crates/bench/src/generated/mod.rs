@@ -11,9 +11,9 @@ use super::test_bed::SEED;
 use crate::arguments::CountryArgs;
 use identity::Keys;
 use ledger::model::{
-    AddedField, AgendaId, Author, Coverage, Day, FeatureLevel, Institution, InstitutionCode, Level,
-    Link, Moment, Need, NeedKind, PersonId, Place, Position, RequestId, Role, Sex, SlotId,
-    Specialty, Text,
+    AgendaId, Author, Coverage, Day, FeatureLevel, Institution, InstitutionCode, Level, Link,
+    Moment, Need, NeedKind, PersonId, Place, Position, RequestId, Role, Sex, SlotId, Specialty,
+    Text,
 };
 use ledger::operations::{
     AffiliationLine, FeedAffiliations, Hold, HoldOrBook, PublishAgenda, PutInstitution, RaiseLevel,
@@ -76,7 +76,7 @@ impl GeneratedCountry {
             country.apply(Operation::PutInstitution(PutInstitution {
                 code,
                 institution,
-                expected: AddedField(None),
+                expected: None,
             }))?;
         }
         for mut facility in facilities {
@@ -212,10 +212,10 @@ const fn appointment_need(specialty: Specialty, near: Option<Position>, earliest
         near,
         level: Level::First,
         sex: Sex::Any,
-        capabilities: AddedField(None),
-        pathway: AddedField(None),
-        onset: AddedField(None),
-        traits: AddedField(None),
+        capabilities: None,
+        pathway: None,
+        onset: None,
+        traits: None,
     }
 }
 

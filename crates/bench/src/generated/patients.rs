@@ -10,7 +10,7 @@ use api::v1;
 use identity::{Binding, Keys};
 use ledger::Operation;
 use ledger::model::{
-    AddedField, Channel, CommitmentId, Detail, DetailField, Evidence, FacilityId, Medium, Moment,
+    Channel, CommitmentId, Detail, DetailField, Evidence, FacilityId, Medium, Moment,
     PatientMessage, PersonId, Purposes, Scope, SlotId, Topic,
 };
 use ledger::operations::{
@@ -160,7 +160,7 @@ impl GeneratedCountry {
             facts_hash: visit.facts_hash(),
             lead_hours: 0,
             media: bit(DetailField::Email, Medium::Mail) | bit(DetailField::Phone, Medium::Phone),
-            links_revoked: AddedField(None),
+            links_revoked: None,
         })
     }
 
@@ -171,7 +171,7 @@ impl GeneratedCountry {
             from: self.clock,
             until: self.clock.plus_seconds(days * DAY_SECONDS),
         };
-        let evidence = AddedField(Some(Evidence::Credential));
+        let evidence = Some(Evidence::Credential);
         let grant =
             GrantConsent { person, scope, channel: Channel::Counter, witness: Some(1), evidence };
         self.apply(Operation::GrantConsent(grant)).map(drop)
@@ -184,13 +184,8 @@ impl GeneratedCountry {
         };
         let set: Option<Vec<_>> = self.sample_details().into_iter().map(encrypt).collect();
         let set = set.ok_or_else(|| io::Error::other("a detail cannot be encrypted"))?;
-        let details = PutDetails {
-            person,
-            set,
-            clear: Vec::new(),
-            add_only: Vec::new(),
-            age: AddedField(None),
-        };
+        let details =
+            PutDetails { person, set, clear: Vec::new(), add_only: Vec::new(), age: None };
         self.apply(Operation::PutDetails(details)).map(drop)
     }
 

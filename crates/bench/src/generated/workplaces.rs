@@ -6,8 +6,8 @@ use crate::patients::patient;
 use crate::test_bed::SEED;
 use identity::{Binding, Keys};
 use ledger::model::{
-    AddedField, AgeGroup, BedArea, BedCount, Clues, Detail, DetailField, FacilityId, Level, Moment,
-    Need, NeedKind, PersonId, Place, Registered, ServiceId, Specialty, Triage,
+    AgeGroup, BedArea, BedCount, Clues, Detail, DetailField, FacilityId, Level, Moment, Need,
+    NeedKind, PersonId, Place, Registered, ServiceId, Specialty, Triage,
 };
 use ledger::operations::{
     Arrive, ConfirmCapacity, CountBeds, Hold, HoldOrBook, PutDetails, PutRegistration,
@@ -167,7 +167,7 @@ impl GeneratedCountry {
             set: vec![Detail { field, value }],
             clear: Vec::new(),
             add_only: Vec::new(),
-            age: AddedField(None),
+            age: None,
         }))?;
 
         let registration =

@@ -12,8 +12,8 @@ use crate::{
     official_holiday_on,
 };
 use ledger::model::{
-    AddedField, AgendaShape, Closure, Day, Holiday, Horizon, Moment, Offset, Practitioners,
-    Schedule, Session, Sessions, Shift,
+    AgendaShape, Closure, Day, Holiday, Horizon, Moment, Offset, Practitioners, Schedule, Session,
+    Sessions, Shift,
 };
 use std::collections::BTreeSet;
 
@@ -139,7 +139,7 @@ impl SlotLayout {
         from: Moment,
     ) -> Result<Option<Sessions>, PatternError> {
         let mut list = Vec::new();
-        let overbooking = schedule.overbooking.0.unwrap_or(0);
+        let overbooking = schedule.overbooking.unwrap_or(0);
         for lane in ShiftGroup::from_schedule(schedule, self.practitioners.is_some()) {
             let span = [from, self.horizon.until];
             list.extend(shift_group_sessions(schedule, calendar, lane, span)?);
@@ -188,7 +188,7 @@ pub fn sessions(
     until: Moment,
 ) -> Result<Option<Sessions>, PatternError> {
     let list = shift_group_sessions(schedule, calendar, ShiftGroup::All, [from, until])?;
-    let overbooking = schedule.overbooking.0.unwrap_or(0);
+    let overbooking = schedule.overbooking.unwrap_or(0);
     Ok((!list.is_empty()).then(|| Sessions { list: list.into(), overbooking }))
 }
 
@@ -201,9 +201,9 @@ fn shift_group_sessions(
     let zone = calendar.zone;
     let [first, last] = [from, until].map(|moment| zone.to_local(moment).date.day_number().0);
     let mut list = Vec::new();
-    let overbooking = schedule.overbooking.0.unwrap_or(0);
+    let overbooking = schedule.overbooking.unwrap_or(0);
     let mut shifts = schedule.shifts.clone();
-    shifts.retain(|item| lane.contains(item) && (overbooking > 0 || item.quotas.0.is_some()));
+    shifts.retain(|item| lane.contains(item) && (overbooking > 0 || item.quotas.is_some()));
     for day in (first.saturating_sub(1)..=last).map(Day) {
         for shift in calendar.shifts_on(&shifts, day) {
             list.push(Session {
@@ -215,13 +215,9 @@ fn shift_group_sessions(
                 )?,
                 step_seconds: 60
                     * (u32::from(shift.slot_minutes) + u32::from(shift.buffer_minutes)),
-                quotas: shift.quotas.0.unwrap_or_default(),
-                weekly: AddedField(None),
-                practitioner: if lane == ShiftGroup::All {
-                    AddedField(None)
-                } else {
-                    shift.practitioner
-                },
+                quotas: shift.quotas.unwrap_or_default(),
+                weekly: None,
+                practitioner: if lane == ShiftGroup::All { None } else { shift.practitioner },
             });
         }
     }
@@ -348,7 +344,7 @@ fn closures(
     day: Day,
     practitioner: Option<u32>,
 ) -> impl Iterator<Item = &Closure> {
-    let entered = schedule.closures.iter().filter(move |one| one.practitioner.0 == practitioner);
+    let entered = schedule.closures.iter().filter(move |one| one.practitioner == practitioner);
     let imports = schedule.absence_imports().iter();
     let imported = imports.filter(move |import| Some(import.practitioner) == practitioner);
     let all = entered.chain(imported.flat_map(|import| &import.absences));
@@ -364,13 +360,13 @@ fn subtract_absences(
     day: Day,
     session: Vec<AgendaShape>,
 ) -> Result<Vec<AgendaShape>, PatternError> {
-    if shift.practitioner.0.is_none() {
+    if shift.practitioner.is_none() {
         return Ok(subtract_spans(session, Vec::new()));
     }
     let mut absences = Vec::new();
     let around = (day.0.saturating_sub(1)..=day.0.saturating_add(1)).map(Day);
     for on in around {
-        for absence in closures(schedule, on, shift.practitioner.0) {
+        for absence in closures(schedule, on, shift.practitioner) {
             match (absence.from_minute, absence.until_minute) {
                 (0, 0) if on == day => return Ok(Vec::new()),
                 (0, 0) => {}
@@ -485,9 +481,9 @@ pub fn has_slots(extra: Shift, closures: &[Closure], zone: Zone) -> Result<bool,
 /// Like [`find_overlap`], except that the shifts of different practitioners may overlap.
 #[must_use]
 pub fn find_practitioner_overlap(shifts: &[Shift], today: Day) -> Option<([usize; 2], LocalDate)> {
-    let practitioners: BTreeSet<_> = shifts.iter().map(|shift| shift.practitioner.0).collect();
+    let practitioners: BTreeSet<_> = shifts.iter().map(|shift| shift.practitioner).collect();
     practitioners.into_iter().find_map(|own| {
-        let conflicts = |shift: &Shift| shift.practitioner.0.is_none_or(|other| Some(other) == own);
+        let conflicts = |shift: &Shift| shift.practitioner.is_none_or(|other| Some(other) == own);
         let indices: Vec<_> = (0..shifts.len()).filter(|at| conflicts(&shifts[*at])).collect();
         let some: Vec<_> = indices.iter().map(|at| shifts[*at]).collect();
         find_overlap(&some, today).map(|(pair, date)| (pair.map(|at| indices[at]), date))

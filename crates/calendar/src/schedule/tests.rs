@@ -5,9 +5,7 @@ use crate::schedule::{
     is_closed_at, moment_at_minute, roll_horizon,
 };
 use crate::{LocalDate, LocalTime, MEXICAN_ZONES, Zone, official_holiday_on};
-use ledger::model::{
-    AddedField, AgendaShape, Closure, Day, Holiday, Moment, Schedule, Shift, Text,
-};
+use ledger::model::{AgendaShape, Closure, Day, Holiday, Moment, Schedule, Shift, Text};
 
 /// One slot at 8:00 on every day.
 const DAILY_SHIFT: Shift = Shift {
@@ -22,8 +20,8 @@ const DAILY_SHIFT: Shift = Shift {
     first: Day(0),
     last: Day::MAX,
     on_holidays: true,
-    quotas: AddedField(None),
-    practitioner: AddedField(None),
+    quotas: None,
+    practitioner: None,
 };
 const NIGHT_SHIFT: Shift = Shift { from_minute: 1_380, until_minute: 240, ..DAILY_SHIFT };
 
@@ -89,13 +87,7 @@ fn closures_remove_slots_and_extra_sessions_replace_them() {
     let first = day("2027-03-14");
     let last = day("2027-03-15");
     let closed = |from_minute, until_minute| Schedule {
-        closures: vec![Closure {
-            first,
-            last,
-            from_minute,
-            until_minute,
-            practitioner: AddedField(None),
-        }],
+        closures: vec![Closure { first, last, from_minute, until_minute, practitioner: None }],
         ..schedule_with(DAILY_SHIFT, 3)
     };
     assert_generated_slots(&closed(0, 0), "03-13 08:00, 03-16 08:00");
@@ -180,12 +172,12 @@ fn holidays_match_the_federal_labour_law() {
 #[test]
 fn absences_and_holidays_remove_only_affected_shifts() {
     let [first, second] = ["2027-02-09", "2027-02-10"].map(day);
-    let of = |number, shift| Shift { practitioner: AddedField(Some(number)), first, ..shift };
+    let of = |number, shift| Shift { practitioner: Some(number), first, ..shift };
     let night = Shift { slot_minutes: 150, ..NIGHT_SHIFT };
     let shifts = vec![of(1, Shift { on_holidays: false, ..DAILY_SHIFT }), of(2, night)];
     let hours = |absent: Option<(u32, Day, [u16; 2])>, holidays| {
         let absence = |(number, first, [from_minute, until_minute]): (u32, Day, [u16; 2])| {
-            let practitioner = AddedField(Some(number));
+            let practitioner = Some(number);
             Closure { first, last: first, from_minute, until_minute, practitioner }
         };
         let closures = absent.map(absence).into_iter().collect();
@@ -211,7 +203,7 @@ fn absences_and_holidays_remove_only_affected_shifts() {
 
 #[test]
 fn extra_session_substitutes_unless_shifts_run_in_parallel() {
-    let of = |number| Shift { practitioner: AddedField(Some(number)), ..DAILY_SHIFT };
+    let of = |number| Shift { practitioner: Some(number), ..DAILY_SHIFT };
     let practitioners = |shifts: &[Shift], extra| {
         let schedule = Schedule {
             shifts: shifts.to_vec(),
@@ -230,7 +222,7 @@ fn extra_session_substitutes_unless_shifts_run_in_parallel() {
 
 #[test]
 fn only_different_practitioners_may_overlap() {
-    let of = |number| Shift { practitioner: AddedField(Some(number)), ..DAILY_SHIFT };
+    let of = |number| Shift { practitioner: Some(number), ..DAILY_SHIFT };
     let pair = |shifts: &[Shift]| {
         find_practitioner_overlap(shifts, day("2027-03-13")).map(|conflict| conflict.0)
     };
@@ -245,8 +237,7 @@ fn extra_session_inside_a_part_day_closure_has_no_slots() {
     let last = day("2027-03-13");
     let extra = Shift { first, last, until_minute: 600, ..DAILY_SHIFT };
     let opens = |until_minute| {
-        let closure =
-            Closure { first, last, from_minute: 420, until_minute, practitioner: AddedField(None) };
+        let closure = Closure { first, last, from_minute: 420, until_minute, practitioner: None };
         has_slots(extra, &[closure], tijuana()).unwrap()
     };
     assert_eq!([540, 541, 720].map(opens), [true, false, false]);
@@ -265,7 +256,7 @@ fn closure_applies_to_its_hours_and_its_practitioner() {
         ([1_320, 120], Some(7), 1_500, true),
     ] {
         let [from_minute, until_minute] = minutes;
-        let practitioner = AddedField(absent);
+        let practitioner = absent;
         let closure = Closure { first: day, last: day, from_minute, until_minute, practitioner };
         let schedule = Schedule { closures: vec![closure], ..Schedule::default() };
         let time = moment_at_minute(Zone::MEXICO_CITY, day, minute).unwrap();

@@ -8,7 +8,7 @@ use api::v1;
 use api::v1::capacity_service_client::CapacityServiceClient as Capacities;
 use client::import::import_batch;
 use client::{ClientError, Session, call};
-use ledger::model::{AddedField, Clues, Level, Text};
+use ledger::model::{Clues, Level, Text};
 use synthetic::Establishment;
 
 /// Each heart centre's serial number, its name, and how far north and east of the demo's hospital
@@ -51,9 +51,9 @@ pub(super) fn invent(
     profile.level = level;
     profile.position.latitude_e6 += north;
     profile.position.longitude_e6 += east;
-    profile.telephone = AddedField(Text::new(&format!("000 {serial:07}")).ok());
-    profile.address = AddedField(Text::new(&format!("Calle del Ejemplo {serial}")).ok());
-    profile.capabilities = AddedField(sample_capabilities(level));
+    profile.telephone = Text::new(&format!("000 {serial:07}")).ok();
+    profile.address = Text::new(&format!("Calle del Ejemplo {serial}")).ok();
+    profile.capabilities = sample_capabilities(level);
     Establishment { record, patterns: Vec::new(), zone: hospital.zone }
 }
 

@@ -41,9 +41,7 @@ impl Gaps {
                 self.days.extend(self.last_care.map(|last| (0, last)));
                 self.is_recording = true;
             }
-            EventKind::Ended { ref provided, .. } if provided.0.is_some() => {
-                self.is_recording = true
-            }
+            EventKind::Ended { ref provided, .. } if provided.is_some() => self.is_recording = true,
             EventKind::Ended { ending: Ending::Fulfilled | Ending::Unreported, .. }
             | EventKind::Ended { ending: Ending::Transferred, place: Place::Bed(_), .. }
             | EventKind::Exchanged { .. } => self.last_care = Some(day),

@@ -11,7 +11,7 @@ pub use line::{CareKind, CareTotal, Line, LineKey, Parties};
 use crate::visits::Visits;
 use archive::Archive;
 use gaps::Gaps;
-use ledger::model::{AddedField, CommitmentId, Day, Ending, Moment, Place};
+use ledger::model::{CommitmentId, Day, Ending, Moment, Place};
 use ledger::{Event, EventKind, ProvidedCare};
 use prost::Message;
 use std::collections::BTreeMap;
@@ -75,7 +75,7 @@ impl Statements {
 
         match &event.kind {
             EventKind::Ended { commitment, place: Place::Slot(_), provided, .. } => {
-                if let Some(care) = &provided.0
+                if let Some(care) = &provided
                     && let Some(folio) = visits.set_provided(commitment.0, true)
                 {
                     self.archive.add(new_line(
@@ -89,11 +89,11 @@ impl Statements {
                 }
             }
             EventKind::Ended { commitment, provided, .. } => {
-                self.end_bed(*commitment, command, event, provided.0.as_ref(), local_day);
+                self.end_bed(*commitment, command, event, provided.as_ref(), local_day);
             }
             EventKind::Exchanged { commitment, provided, .. } => {
-                self.add_stay(*commitment, event, provided.0.as_ref(), local_day);
-                self.moves.insert(commitment.0, Move::new(event, provided.0.as_ref()));
+                self.add_stay(*commitment, event, provided.as_ref(), local_day);
+                self.moves.insert(commitment.0, Move::new(event, provided.as_ref()));
             }
             EventKind::Corrected { commitment, ended: Some(ending), .. } => {
                 let mut may_have_line = *ending == Ending::Fulfilled;
@@ -172,12 +172,12 @@ fn new_line(
     local_day: LocalDay,
 ) -> Line {
     let end = match event.kind {
-        EventKind::Ended { time: AddedField(Some(stated)), .. } => stated,
+        EventKind::Ended { time: Some(stated), .. } => stated,
         _ => event.moment,
     };
     // Below feature level 12, the journal has no zone, and the dates are Mexico City's.
     let date = |time| {
-        let local = care.zone.0.as_ref().and_then(|zone| local_day(zone, time));
+        let local = care.zone.as_ref().and_then(|zone| local_day(zone, time));
         Some(local.unwrap_or(Day::from_moment(time)).0.into())
     };
 

@@ -10,17 +10,17 @@ use ledger::{EventKind, ProvidedCare};
 const BED: Place = Place::Bed(ServiceId(1));
 const UNRELATED: EventKind = EventKind::ServiceClosed { service: ServiceId(7) };
 
-fn care(facility: u32, insurer: &str) -> AddedField<ProvidedCare> {
-    AddedField(Some(ProvidedCare {
+fn care(facility: u32, insurer: &str) -> Option<ProvidedCare> {
+    Some(ProvidedCare {
         facility: FacilityId(facility),
         provider: InstitutionCode::parse("IMS").expect("a code"),
         insurer: InstitutionCode::parse(insurer),
         start: at(0),
-        zone: AddedField(None),
-    }))
+        zone: None,
+    })
 }
 
-fn end(id: u64, place: Place, ending: Ending, provided: AddedField<ProvidedCare>) -> EventKind {
+fn end(id: u64, place: Place, ending: Ending, provided: Option<ProvidedCare>) -> EventKind {
     let commitment = CommitmentId(id);
     EventKind::Ended {
         commitment,
@@ -30,7 +30,7 @@ fn end(id: u64, place: Place, ending: Ending, provided: AddedField<ProvidedCare>
         person: None,
         start: at(0),
         provided,
-        time: AddedField(None),
+        time: None,
     }
 }
 
@@ -49,7 +49,7 @@ fn undo(id: u64) -> EventKind {
 }
 
 /// Moves a patient to a bed of facility 1, whose ID is `minute`.
-fn transfer(minute: u64, from: u64, provided: AddedField<ProvidedCare>) -> Vec<(u64, EventKind)> {
+fn transfer(minute: u64, from: u64, provided: Option<ProvidedCare>) -> Vec<(u64, EventKind)> {
     let mut command = book(minute, &[(1, 0)]);
     if let EventKind::Granted { place, transferred_from, .. } = &mut command[0].1 {
         *place = BED;
@@ -103,10 +103,10 @@ fn nights_end_at_the_stated_time_and_follow_the_hospitals_zone() {
         (tijuana, 25 * HOUR, None, 4),
     ] {
         let mut discharge = fulfil(1, BED);
-        if let EventKind::Ended { provided: AddedField(Some(care)), time, .. } = &mut discharge {
+        if let EventKind::Ended { provided: Some(care), time, .. } = &mut discharge {
             care.start = at(arrived);
-            care.zone.0 = zone.map(|name| Text::new(name).expect("a short name"));
-            time.0 = left.map(at);
+            care.zone = zone.map(|name| Text::new(name).expect("a short name"));
+            *time = left.map(at);
         }
 
         let mut recorder = recorded(&[(4 * DAY_MINUTES + 12 * HOUR, discharge)]);
@@ -118,7 +118,7 @@ fn nights_end_at_the_stated_time_and_follow_the_hospitals_zone() {
 fn change_of_ward_adds_nights_but_no_stay() {
     let last = DAY_MINUTES + 1;
     let mut journal = transfer(DAY_MINUTES, 1, care(1, "IST"));
-    journal.extend(transfer(last, DAY_MINUTES, AddedField(None)));
+    journal.extend(transfer(last, DAY_MINUTES, None));
     journal.push((2 * DAY_MINUTES, fulfil(last, BED)));
     journal.push((2 * DAY_MINUTES + 1, undo(last)));
     journal.push((5 * DAY_MINUTES, fulfil(last, BED)));
@@ -192,7 +192,7 @@ fn days_that_the_journal_cannot_vouch_for_are_incomplete() {
         [0, 1, 2].map(|day| recorder.may_lack_care(Day(FIRST + day), Revision(first_retained)))
     };
     let raised = || (DAY_MINUTES, EventKind::LevelRaised { level: FeatureLevel::NEWEST });
-    let unrecorded = end(1, SLOT, Ending::Fulfilled, AddedField(None));
+    let unrecorded = end(1, SLOT, Ending::Fulfilled, None);
     let restored = [UNDONE_MINUTE - 1, UNDONE_MINUTE, DAY_MINUTES].map(|it| (it, UNRELATED));
 
     assert_eq!(incomplete(&[(0, UNRELATED), raised()], 1), [false; 3]);

@@ -123,7 +123,7 @@ impl<'a> Viewer<'a> {
     /// Their arrival unlinked that booking from the referral. A waived return has no such visit.
     fn hosts_return_visit(&self, person: PersonId, referral: &Referral) -> bool {
         let is_return_visit = |booking: &Commitment| {
-            let closed_at = booking.extras().referrals_closed_at.0;
+            let closed_at = booking.extras().referrals_closed_at;
             closed_at == Some(referral.since) && self.hosts(booking)
         };
         let ids = self.view.live_commitments_of_person(person);
@@ -207,7 +207,7 @@ impl<'a> Viewer<'a> {
     fn owed_return_basis(&self, case: CaseRecords<'_>) -> Option<Basis> {
         let referral = case.referral?;
         let is_owed = referral.stage == Stage::ReturnOwed && referral.incident().is_none();
-        if is_owed && self.has_discharged(case) { referral.acceptance()?.basis.0 } else { None }
+        if is_owed && self.has_discharged(case) { referral.acceptance()?.basis } else { None }
     }
 
     /// Whether the caller's facility has a hold or an open offer for the case.

@@ -303,7 +303,7 @@ impl ResourceResolver<'_> {
     /// Only the clinic itself may withhold a series' messages, or learn of the patient's visits.
     fn new_series(&self, op: &BookSeries) -> Result<Vec<Resource>, Rejection> {
         let mut resources = self.service_place(op.service, op.person)?;
-        if op.options.0.is_some_and(|options| options.silent || options.reject_second_visit) {
+        if op.options.is_some_and(|options| options.silent || options.reject_second_visit) {
             resources.push(self.service(op.service)?);
         }
         Ok(resources)
@@ -335,7 +335,7 @@ impl ResourceResolver<'_> {
         touched.extend(op.triage.map(|_| Resource::Triage));
         // Another facility's staff may book a bed over capacity, because a full ward must take an
         // emergency. Only the clinic itself may overbook its slots, or set a visit's options.
-        let is_for_clinic = op.overcapacity.is_some() || op.visit.0.is_some();
+        let is_for_clinic = op.overcapacity.is_some() || op.visit.is_some();
         for place in op.items.iter().flat_map(|item| &item.candidates) {
             if is_for_clinic && matches!(place, Place::Slot(_)) {
                 touched.push(Resource::Facility(self.place_facility(*place)?));
@@ -381,7 +381,7 @@ impl ResourceResolver<'_> {
     /// Only the clinic itself may overbook its slots, or record an arrival.
     fn transfer_with_options(&self, op: &Transfer) -> Result<Vec<Resource>, Rejection> {
         let mut resources = vec![self.transfer(op.commitment, &op.candidates)?];
-        if op.options.0.is_some() {
+        if op.options.is_some() {
             for place in &op.candidates {
                 resources.push(Resource::Facility(self.place_facility(*place)?));
             }

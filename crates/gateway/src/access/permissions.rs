@@ -90,7 +90,7 @@ fn operation_needs(view: &View, operation: &Operation) -> Needs {
         // The stream of bed reports also carries these.
         Operation::PublishAgenda(_) | Operation::WithdrawAgenda(_) => return ADMINISTRATION,
         Operation::BlockSlots(_) => return CLOSURES,
-        Operation::BookStudy(it) if it.replaces.is_some() && it.order.0.is_some() => {
+        Operation::BookStudy(it) if it.replaces.is_some() && it.order.is_some() => {
             return STUDY_ORDERS;
         }
         Operation::PutDisplayName(it) if matches!(it.member, StaffMember::Practitioner { .. }) => {

@@ -216,7 +216,7 @@ impl CareParties {
 
     /// Returns the parties to a consent, including the caller who recorded it and their facility.
     pub fn for_consent(consent: &Consent) -> Self {
-        let attestation = consent.attestation.0;
+        let attestation = consent.attestation;
         let witness = consent.witness.map(|principal| Author { principal, role: Role::Desk });
         Self {
             person: Some(consent.person),

@@ -232,7 +232,7 @@ fn has_ended(caller: &Caller, view: &View, now: Moment) -> bool {
         SessionOrigin::Phone { code, fingerprint, owner } => {
             let changed_it = view
                 .sign_in_codes_of(person)
-                .any(|(number, it)| number == code && it.changed_phone.0.is_some());
+                .any(|(number, it)| number == code && it.changed_phone.is_some());
             let has_phone = has_phone(view, person, fingerprint, caller.verified, now);
             is_merged() || is_former_owner(view, person, owner, now) || !(has_phone || changed_it)
         }

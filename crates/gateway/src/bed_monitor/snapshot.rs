@@ -206,7 +206,7 @@ fn count_referrals<'a>(all: impl Iterator<Item = (ReferralId, &'a Referral)>) ->
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ledger::model::{AddedField, BedCount, WardReport};
+    use ledger::model::{BedCount, WardReport};
 
     #[test]
     fn beds_of_a_silent_or_unconfirmed_ward_are_not_free() {
@@ -216,7 +216,7 @@ mod tests {
             available: 3,
             accounted_through: 0,
             exceptions: [].into(),
-            reported_through: AddedField(None),
+            reported_through: None,
         };
         let counted = Beds { reporting: 10, free: 3, stale: 0 };
         let stale = Beds { stale: 10, ..Beds::default() };

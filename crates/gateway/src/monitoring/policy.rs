@@ -41,20 +41,20 @@ fn unapproved_rules(policy: &Policy, level: FeatureLevel) -> Vec<&'static str> {
 /// Returns the safety settings that a policy from an earlier release lacks, because an upgrade
 /// never changes the policy. Add to this list whenever the shipped policy gains such a setting.
 fn missing_settings(policy: &Policy, level: FeatureLevel) -> Vec<&'static str> {
-    let pathways = || policy.pathways.0.iter().flat_map(|table| &table.rules);
+    let pathways = || policy.pathways.iter().flat_map(|table| &table.rules);
     let lacks_onset =
-        pathways().any(|it| it.pathway == Pathway::Stroke && it.onset_limit_seconds.0.is_none());
-    let lacks_door = pathways().any(|it| it.door_seconds.0.is_none());
+        pathways().any(|it| it.pathway == Pathway::Stroke && it.onset_limit_seconds.is_none());
+    let lacks_door = pathways().any(|it| it.door_seconds.is_none());
     let referral = &policy.referral;
 
     let settings = [
-        ("overdue_within", None, policy.overdue_seconds.0.is_none()),
-        ("referral.overcapacity", None, referral.overcapacity.0.is_none()),
-        ("enforce_jobs", Some(Feature::JobPermissions), policy.enforce_jobs.0.is_none()),
+        ("overdue_within", None, policy.overdue_seconds.is_none()),
+        ("referral.overcapacity", None, referral.overcapacity.is_none()),
+        ("enforce_jobs", Some(Feature::JobPermissions), policy.enforce_jobs.is_none()),
         (
             "referral.routine_working_days",
             Some(Feature::RoutineReferrals),
-            referral.routine_working_days.0.is_none(),
+            referral.routine_working_days.is_none(),
         ),
         ("pathways.within_onset", Some(Feature::PathwayOnset), lacks_onset),
         ("pathways.door_to_treatment", Some(Feature::DoorToTreatment), lacks_door),

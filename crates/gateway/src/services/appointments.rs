@@ -11,7 +11,7 @@ use api::{FieldError, InputError, Problem, names, time, v1};
 use calendar::{DAY_MINUTES, Hours, Zone};
 use ledger::limits::{WAITING_OFFERS_MAX, WAITING_SECONDS_MAX, WEEK_SECONDS};
 use ledger::model::{
-    AddedField, CommitmentId, Feature, Moment, PersonId, ServiceId, WaitingEntry, WaitingHours,
+    CommitmentId, Feature, Moment, PersonId, ServiceId, WaitingEntry, WaitingHours,
 };
 use ledger::operations::{Attend, Cancel, CancelVisit, Exchange, JoinWaiting, LeaveWaiting};
 use ledger::{Operation, Rejection, View};
@@ -96,7 +96,7 @@ pub(super) async fn join_waiting_list(
         };
         let earliest = moment("first_date", &input.first_date, 0, Moment::ZERO)?;
         let latest = moment("last_date", &input.last_date, DAY_MINUTES, Moment::MAX)?;
-        let hours = AddedField(waiting_hours(input, zone)?);
+        let hours = waiting_hours(input, zone)?;
         Ok(Operation::JoinWaiting(JoinWaiting { service, person, earliest, latest, hours }))
     };
     gateway.change_without_result(call, input, operation).await
@@ -165,7 +165,7 @@ pub(super) async fn waiting_list(
         offer: view.offered_hold(entry, now).and_then(offer),
         offers_left: WAITING_OFFERS_MAX.saturating_sub(entry.offered.len()) as u32,
         time_zone: zone.name().to_owned(),
-        hours: entry.hours.0.as_deref().map(schedule::hours_message),
+        hours: entry.hours.as_deref().map(schedule::hours_message),
     };
     let waiting = entries.into_iter().map(to_message).collect();
     Ok(v1::GetWaitingListResponse { waiters: waiting, revision: view.revision().0 })

@@ -187,7 +187,7 @@ async fn import(
             Ok(mut put) => {
                 // Drop the facility's address if the cluster's feature level does not support
                 // addresses yet, so that the same file can be imported during an upgrade.
-                put.profile.address.0.take_if(|_| !level.supports(Feature::FacilityAddresses));
+                put.profile.address.take_if(|_| !level.supports(Feature::FacilityAddresses));
                 proposed_rows.push(outcomes.len());
                 outcomes.push(v1::Outcome { sequence: sequence.into(), ..Default::default() });
                 let request = RequestId::Unique(request::row_uuid(batch, sequence));
@@ -267,7 +267,7 @@ fn parse_zone(name: &str) -> Result<Zone, FieldError> {
 fn read_row(view: &View, row: &v1::FacilityRecord) -> Result<PutFacility, FieldError> {
     let mut put = catalogue::parse_facility_record(row)?;
     let zone = parse_zone(&put.profile.zone)?;
-    if let Some(capabilities) = &mut put.profile.capabilities.0 {
+    if let Some(capabilities) = &mut put.profile.capabilities {
         diversion::prepare_capabilities(view, Arc::make_mut(capabilities), zone)?;
     }
     Ok(put)

@@ -11,7 +11,7 @@ use i18n::t;
 use identity::limits::KEY_BYTES;
 use identity::{Envelope, FacilityPublicKey};
 use ledger::limits::ENVELOPE_BYTES_MAX;
-use ledger::model::{AddedField, Revision, Sealed};
+use ledger::model::{Revision, Sealed};
 use ledger::operations::{AttachEnvelope, PublishEnvelopeKey, ReleaseEnvelope};
 use ledger::{EventKind, Operation, Rejection, View};
 
@@ -44,7 +44,7 @@ pub(super) async fn attach(
 ) -> Result<v1::ChangeResponse, ApiError> {
     let (sealed, envelope) = parse_envelope(&input.sealed)?;
     let hash = envelope.hash();
-    let sealed_to = AddedField(Some(envelope.sealed_to()));
+    let sealed_to = Some(envelope.sealed_to());
     let operation = |_: &View, input: &v1::AttachEnvelopeRequest| {
         let commitment = names::commitment("name", &input.name)?;
         let sealed = sealed.clone();

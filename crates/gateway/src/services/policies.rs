@@ -86,20 +86,20 @@ pub(super) fn put_operation(
     // details, purposes and `enforce_jobs`. Drop them if the feature level does not support
     // them, so that the file loads at every level.
     if !view.level().supports(Feature::ConsentEvidence) {
-        policy.evidence.0.take_if(|rules| *rules == EvidenceRules::DEFAULT);
+        policy.evidence.take_if(|rules| *rules == EvidenceRules::DEFAULT);
     }
     if !view.level().supports(Feature::PatientDetails) {
         // Earlier releases shipped 90 days.
-        policy.details_days.0.take_if(|days| matches!(*days, 90 | DETAILS_RETENTION_DAYS_DEFAULT));
+        policy.details_days.take_if(|days| matches!(*days, 90 | DETAILS_RETENTION_DAYS_DEFAULT));
     }
     if !view.level().supports(Feature::Care) {
         policy.rules.iter_mut().for_each(|rule| rule.purposes.0 &= Purposes::BASE.0);
     }
     if !view.level().supports(Feature::JobPermissions) {
-        policy.enforce_jobs.0 = None;
+        policy.enforce_jobs = None;
     }
     if !view.level().supports(Feature::RoutineReferrals) {
-        Arc::make_mut(&mut policy.referral).routine_working_days.0 = None;
+        Arc::make_mut(&mut policy.referral).routine_working_days = None;
     }
     let replaces = input.policy_version.map(PolicyVersion);
     Ok(Operation::PutPolicy(PutPolicy { replaces, policy }))

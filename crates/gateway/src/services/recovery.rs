@@ -72,7 +72,7 @@ fn item_message(view: &View, item: &RecoveryItem) -> v1::RecoveryItem {
         time_zone: record.map(|it| it.profile.zone.to_string()).unwrap_or_default(),
         dismissed: item.dismissed,
         booking_missing: item.reason.is_some_and(RecoveryReason::is_missing_booking),
-        changes: item.changes.0.as_ref().map(|changes| changes_message(view, changes)),
+        changes: item.changes.as_ref().map(|changes| changes_message(view, changes)),
     }
 }
 

@@ -11,7 +11,7 @@ use api::validate::parse_enum;
 use api::{FieldError, time, v1};
 use calendar::LocalDate;
 use i18n::t;
-use ledger::model::{AddedField, Day, Representation, RepresentationKind as Kind};
+use ledger::model::{Day, Representation, RepresentationKind as Kind};
 use ledger::operations::EndRepresentation;
 use ledger::{Operation, Rejection, View};
 
@@ -47,7 +47,7 @@ pub(super) async fn add(
         if kind == Kind::Parent && has_curp && subject.birth_month().is_none() {
             return Err(FieldError::inconsistent("person", t!("api-must-child-curp-shows")).into());
         }
-        let witnesses = AddedField(None);
+        let witnesses = None;
         let entry = Representation { person, representative, kind, until, witnesses };
         Ok(Operation::Represent(entry))
     };

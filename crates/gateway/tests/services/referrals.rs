@@ -5,8 +5,8 @@ use api::v1;
 use api::v1::audit_service_client::AuditServiceClient;
 use api::v1::referral_service_client::ReferralServiceClient;
 use ledger::model::{
-    AddedField, Clues, Decision, Excluded, Moment, Place, RankedCandidate, ReferralId, RequestId,
-    ServiceCode, ServiceId,
+    Clues, Decision, Excluded, Moment, Place, RankedCandidate, ReferralId, RequestId, ServiceCode,
+    ServiceId,
 };
 use ledger::operations::{MakeOffers, OfferMode, Offering};
 use ledger::{Applied, Command, Operation, Outcome};
@@ -148,8 +148,8 @@ async fn propose_offer(
         service,
         metres: 1_200,
         travel_seconds: 195,
-        travel_measured: AddedField(None),
-        offline_seconds: AddedField(None),
+        travel_measured: None,
+        offline_seconds: None,
         wait_seconds: 0,
         load_permille: 250,
         report_age_seconds: 4,
@@ -166,9 +166,9 @@ async fn propose_offer(
         policy: None,
         rows: vec![row],
         excluded: vec![Excluded { reason: 7, count: 37 }],
-        radius_seconds: AddedField(None),
-        treatment: AddedField(None),
-        excluded_wards: AddedField(None),
+        radius_seconds: None,
+        treatment: None,
+        excluded_wards: None,
     };
     let operation = Operation::MakeOffers(MakeOffers {
         referral: ReferralId(id),
@@ -181,8 +181,8 @@ async fn propose_offer(
             widened: false,
             overcapacity: None,
             decision: Arc::new(decision),
-            rerank_within: AddedField(None),
-            deadlines: AddedField(None),
+            rerank_within: None,
+            deadlines: None,
         },
     });
     let request = RequestId::Unique(uuid::Uuid::now_v7().as_u128());

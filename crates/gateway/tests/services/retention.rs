@@ -6,8 +6,8 @@ use api::v1::audit_service_client::AuditServiceClient;
 use audit::{Jurisdiction, Signer, verify};
 use gateway::{Settings, SigningIdentity};
 use ledger::model::{
-    AddedField, Author, Disposition, Institution, InstitutionCode, JournalDays, Moment, Policy,
-    ReferralTimes, Role, Roles, Routing, Text, Triage,
+    Author, Disposition, Institution, InstitutionCode, JournalDays, Moment, Policy, ReferralTimes,
+    Role, Roles, Routing, Text, Triage,
 };
 use ledger::operations::{PutInstitution, PutPolicy};
 use ledger::{Command, Operation, Outcome};
@@ -66,11 +66,7 @@ async fn put(replica: &Replica, from: u32, count: u32) {
         apply(
             replica,
             None,
-            Operation::PutInstitution(PutInstitution {
-                code,
-                institution,
-                expected: AddedField(None),
-            }),
+            Operation::PutInstitution(PutInstitution { code, institution, expected: None }),
         )
         .await;
     }
@@ -91,14 +87,14 @@ async fn set_retention_policy(replica: &Replica) {
         credential_days: 1,
         cohorts: Vec::new(),
         journal_days: JournalDays(1_827),
-        capabilities: AddedField(None),
-        pathways: AddedField(None),
-        ended_consent_days: AddedField(None),
-        enforce_jobs: AddedField(None),
-        overdue_seconds: AddedField(None),
-        evidence: AddedField(None),
-        feeders: AddedField(None),
-        details_days: AddedField(None),
+        capabilities: None,
+        pathways: None,
+        ended_consent_days: None,
+        enforce_jobs: None,
+        overdue_seconds: None,
+        evidence: None,
+        feeders: None,
+        details_days: None,
         routing: Routing::standard(),
         referral: ReferralTimes::standard().into(),
     };

@@ -8,7 +8,7 @@ use api::Order as _;
 use api::convert::catalogue::{facility_profile, service_profile};
 use api::v1::{Facility, FacilityStatus, Service, ServiceStatus};
 use i18n::t;
-use ledger::model::{AddedField, Alias, FacilityProfile};
+use ledger::model::{Alias, FacilityProfile};
 use ledger::operations::PutFacility;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -115,8 +115,8 @@ impl Catalogue {
 /// Removes from a row the fields that the facility has edited, which the cluster would ignore.
 /// Returns the names of those that had another value.
 fn omit_edited_fields(row: &mut FacilityProfile, existing: &Facility) -> Vec<String> {
-    fn omit<T: PartialEq>(value: &mut AddedField<T>, stored: &AddedField<T>) -> bool {
-        value.0.take().is_some_and(|value| stored.0 != Some(value))
+    fn omit<T: PartialEq>(value: &mut Option<T>, stored: &Option<T>) -> bool {
+        value.take().is_some_and(|value| *stored != Some(value))
     }
 
     let Ok(stored) = facility_profile(existing) else { return Vec::new() };
@@ -248,7 +248,7 @@ mod tests {
     #[test]
     fn edited_field_is_reported_and_is_no_change() {
         let mut row = PutFacility::example("OCIMB000123", Vec::new());
-        row.profile.address.0 = ledger::model::Text::new("Juárez 1").ok();
+        row.profile.address = ledger::model::Text::new("Juárez 1").ok();
         let field = "address".to_owned();
         let existing = Facility {
             address: "Hidalgo 2".to_owned(),

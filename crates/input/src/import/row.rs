@@ -14,8 +14,7 @@ use api::convert::diversion::parse_declared;
 use calendar::zone_of_municipality;
 use ledger::limits::{ADDRESS_BYTES_MAX, NAME_BYTES_MAX};
 use ledger::model::{
-    AddedField, Alias, Clues, FacilityCapabilities, FacilityProfile, InstitutionCode, Level,
-    Moment, Text,
+    Alias, Clues, FacilityCapabilities, FacilityProfile, InstitutionCode, Level, Moment, Text,
 };
 use ledger::operations::PutFacility;
 use std::sync::Arc;
@@ -105,12 +104,12 @@ impl FacilityRow<'_> {
             position,
             municipality,
             zone: Text::new(zone.name()).expect("Mexican time zone names fit the limit"),
-            telephone: AddedField(format_telephone(
+            telephone: format_telephone(
                 self.cell(Column::Telephone),
                 self.cell(Column::Extension),
                 warnings,
-            )),
-            address: AddedField(self.address(warnings)),
+            ),
+            address: self.address(warnings),
             capabilities: self.capabilities()?,
         };
         let services = default_services(self.0, level, warnings);
@@ -217,7 +216,7 @@ impl FacilityRow<'_> {
         Text::new(text).map_err(|error| RowRejection::in_column(column, Problem::BadText(error)))
     }
 
-    fn capabilities(&self) -> Result<AddedField<Arc<FacilityCapabilities>>, RowRejection> {
+    fn capabilities(&self) -> Result<Option<Arc<FacilityCapabilities>>, RowRejection> {
         let reject =
             |texts| RowRejection::in_column(Column::Capabilities, Problem::InvalidValue(texts));
         let declared = parse_declarations(self.cell(Column::Capabilities))

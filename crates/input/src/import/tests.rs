@@ -391,7 +391,7 @@ fn address_is_read_whole_or_from_parts() {
     let address = |heading: &str, cells: &str| {
         let text = format!("{HEADING},{heading}\n{},{cells}\n", row(&[]));
         let read = Catalogue::read(text.as_bytes(), ALIASES_VALID_SINCE).expect("valid heading");
-        read.facilities[0].1.profile.address.0.as_ref().map(ToString::to_string)
+        read.facilities[0].1.profile.address.as_ref().map(ToString::to_string)
     };
     let parts = "TIPO DE VIALIDAD,VIALIDAD,NUMERO EXTERIOR,ASENTAMIENTO,CODIGO POSTAL,MUNICIPIO";
     let whole = address(parts, "CALLE,DEL  EJEMPLO,12,NINGUNO,68000,OAXACA");

@@ -53,8 +53,8 @@ pub fn record_hash<T: Digestible + ?Sized>(number: u64, record: &T) -> u64 {
 /// | other `alloc` collections | their length, then each entry |
 /// | `imbl` collections | each entry |
 ///
-/// Do not reorder fields or variants. Declare a new field as
-/// [`AddedField`](crate::model::AddedField).
+/// Do not reorder fields or variants. Make a new field an `Option`, and mark it `#[added]`: it
+/// then has no words while it is unset, and no discriminant when it is set.
 pub trait Digestible {
     /// Feeds this value's words to the digester.
     fn feed(&self, digester: &mut Digester);
@@ -88,6 +88,15 @@ impl Digester {
     /// Continues from the result of [`Self::state_after`], instead of feeding those parts again.
     pub(crate) const fn resume(&mut self, state: u64) {
         self.0 = state;
+    }
+
+    /// Feeds a field that was added to a released type. An unset one feeds nothing, so that
+    /// existing records keep their hash.
+    #[inline]
+    pub(crate) fn added<T: Digestible>(&mut self, field: &Option<T>) {
+        if let Some(value) = field {
+            value.feed(self);
+        }
     }
 
     /// Mixes one 64-bit word into the hash.

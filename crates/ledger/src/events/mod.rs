@@ -16,8 +16,7 @@ mod subject;
 pub use crate::events::kind::EventKind;
 use crate::limits::ZONE_BYTES_MAX;
 use crate::model::{
-    AddedField, Author, Basis, FacilityId, InstitutionCode, Moment, PersonId, PolicyVersion,
-    Revision, Text,
+    Author, Basis, FacilityId, InstitutionCode, Moment, PersonId, PolicyVersion, Revision, Text,
 };
 
 /// A journal event. A rejected command has an outcome but no event, except that an attempt without
@@ -34,7 +33,8 @@ pub struct Event {
     /// The caller, or the clerk of a counter session; `None` for automatic events.
     pub author: Option<Author>,
     /// The facility where the caller works, as given in the command.
-    pub caller_facility: AddedField<FacilityId>,
+    #[added]
+    pub caller_facility: Option<FacilityId>,
     /// The policy version in force. If the ledger has no policy, the version given in the command.
     pub policy: Option<PolicyVersion>,
     /// The kind of event and its data.
@@ -63,7 +63,8 @@ pub struct ProvidedCare {
     /// The slot's start, or the patient's arrival at the bed.
     pub start: Moment,
     /// The facility's time zone, in which nights are counted.
-    pub zone: AddedField<Text<ZONE_BYTES_MAX>>,
+    #[added]
+    pub zone: Option<Text<ZONE_BYTES_MAX>>,
 }
 
 impl Event {

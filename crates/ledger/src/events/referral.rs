@@ -1,9 +1,9 @@
 //! Referral events, for watchers and for the journal.
 
 use crate::model::{
-    AddedField, Author, Basis, CallParty, CallResult, CloseReason, CommitmentId, CrewChange,
-    Decision, DeclineReason, Ending, FacilityId, IncidentId, Moment, Need, NoteKind, OfferAnswer,
-    OfferKind, Place, ReturnReason, ServiceId, Stage, Suggestion, TextKind, TextStatus, Triage,
+    Author, Basis, CallParty, CallResult, CloseReason, CommitmentId, CrewChange, Decision,
+    DeclineReason, Ending, FacilityId, IncidentId, Moment, Need, NoteKind, OfferAnswer, OfferKind,
+    Place, ReturnReason, ServiceId, Stage, Suggestion, TextKind, TextStatus, Triage,
 };
 use alloc::sync::Arc;
 
@@ -106,7 +106,8 @@ pub enum ReferralEvent {
         /// The announced arrival time; [`Moment::ZERO`] if none.
         announced: Moment,
         /// When the patient arrived, if staff recorded it afterwards.
-        arrived: AddedField<Moment>,
+        #[added]
+        arrived: Option<Moment>,
     } = 9,
     /// The referral was put on the worklist, because its stage timed out or its bed has an alert.
     Escalated {

@@ -2,8 +2,8 @@
 
 use super::subject::Subject;
 use crate::model::{
-    AddedField, AgendaId, Assignment, CommitmentId, HandledReply, Horizon, Modality, PendingSeries,
-    PersonId, ServiceId, Sessions, Timetable, WaitingEntry,
+    AgendaId, Assignment, CommitmentId, HandledReply, Horizon, Modality, PendingSeries, PersonId,
+    ServiceId, Sessions, Timetable, WaitingEntry,
 };
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -48,7 +48,8 @@ pub enum ScheduleEvent {
         /// The entry.
         entry: WaitingEntry,
         /// Set if the patient already has a visit, which an accepted offer would replace.
-        has_visit: AddedField<bool>,
+        #[added]
+        has_visit: Option<bool>,
     },
     /// A place was held for a waiting patient.
     PlaceOffered {
@@ -125,7 +126,8 @@ pub enum ScheduleEvent {
         /// The appointment or offered slot.
         commitment: CommitmentId,
         /// The patient's text, if that is the cause.
-        reply: AddedField<HandledReply>,
+        #[added]
+        reply: Option<HandledReply>,
     },
     /// Slots were blocked or reopened with their building.
     SlotsSuspended {

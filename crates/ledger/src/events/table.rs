@@ -135,7 +135,8 @@ pub enum EventKind {
         /// The time grid of its slots.
         3 one shape: AgendaShape,
         /// Set if this is a weekly agenda, which has one row of slots per week.
-        4 added weekly: AddedField<bool>,
+        #[added]
+        4 maybe weekly: Option<bool>,
     },
     /// Slots were blocked or unblocked.
     21 SlotsBlocked {
@@ -182,13 +183,17 @@ pub enum EventKind {
         /// The reason for granting the place over capacity. Absent in events of older releases.
         13 maybe reason: Option<Text<REASON_BYTES_MAX>>,
         /// The facility whose desk took this bed without a referral.
-        20 added sender: AddedField<FacilityId>,
+        #[added]
+        20 maybe sender: Option<FacilityId>,
         /// When staff agreed the transfer, if they entered it afterwards.
-        21 added agreed: AddedField<Moment>,
+        #[added]
+        21 maybe agreed: Option<Moment>,
         /// The length of a slot that was granted with others, which tells their visits apart.
-        30 added length_seconds: AddedField<u32>,
+        #[added]
+        30 maybe length_seconds: Option<u32>,
         /// What the facility recorded about the visit.
-        22 added visit: AddedField<Arc<VisitFlags>>,
+        #[added]
+        22 maybe visit: Option<Arc<VisitFlags>>,
     },
     /// A hold became a booking.
     31 Booked {
@@ -206,7 +211,8 @@ pub enum EventKind {
         /// Its new deadline.
         2 one deadline: Moment,
         /// Set if it is a booking.
-        3 added is_booking: AddedField<bool>,
+        #[added]
+        3 maybe is_booking: Option<bool>,
     },
     /// The patient arrived.
     33 Arrived {
@@ -216,9 +222,11 @@ pub enum EventKind {
         2 maybe crossing: Option<Crossing>,
         /// Set if the hospital then lacked a capability that the patient's referral requires. A
         /// pathway requires those of its preferred treatment.
-        10 added lacks_capability: AddedField<bool>,
+        #[added]
+        10 maybe lacks_capability: Option<bool>,
         /// When the patient arrived, if staff recorded it afterwards.
-        11 added time: AddedField<Moment>,
+        #[added]
+        11 maybe time: Option<Moment>,
     },
     /// The patient missed the arrival deadline.
     34 Overdue {
@@ -254,9 +262,11 @@ pub enum EventKind {
         /// The slot's start time; [`Moment::ZERO`] for a bed.
         6 one start: Moment,
         /// Set if the patient received care outside their own institution.
-        10 added provided: AddedField<ProvidedCare>,
+        #[added]
+        10 maybe provided: Option<ProvidedCare>,
         /// When the patient left the bed, if staff recorded that afterwards.
-        11 added time: AddedField<Moment>,
+        #[added]
+        11 maybe time: Option<Moment>,
     },
     /// A booking status that was entered by mistake was undone.
     38 Corrected {
@@ -284,7 +294,8 @@ pub enum EventKind {
         /// The other booking of the exchange, which had this place before.
         5 one with: CommitmentId,
         /// Set if the patient's former bed was outside their own institution.
-        10 added provided: AddedField<ProvidedCare>,
+        #[added]
+        10 maybe provided: Option<ProvidedCare>,
     },
 
     [Person]
@@ -404,7 +415,8 @@ pub enum EventKind {
         /// The channel through which the consent was given.
         6 one channel: Channel,
         /// The evidence that the person agreed.
-        7 added evidence: AddedField<Evidence>,
+        #[added]
+        7 maybe evidence: Option<Evidence>,
     },
     /// A consent was countersigned or disputed, or its dispute was closed.
     130 ConsentReviewed {

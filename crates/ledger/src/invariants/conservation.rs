@@ -90,7 +90,7 @@ fn check_agendas(state: &State, expected: &mut ExpectedOccupancy) -> Option<Viol
             && *agenda.suspended == state.suspended_slots(agenda.facility, &agenda.shape)
             && counts.keys().all(|slot| agenda.slot_range().contains(slot))
             && agenda.taken.slot_counts_from(0).iter().copied().eq(counts);
-        let busy = agenda.staffing.0.as_ref().map(|staffing| &*staffing.busy);
+        let busy = agenda.staffing.as_ref().map(|staffing| &*staffing.busy);
         let is_indexed =
             |number| state.agendas_by_practitioner.contains(&(agenda.facility, number, id));
         let consistent = consistent

@@ -10,7 +10,7 @@ pub(super) fn check(state: &State) -> Option<Violation> {
     let mut codes = 0;
     for (number, facility) in state.facilities.iter_from(0) {
         let id = FacilityId(u32::try_from(number).unwrap_or(u32::MAX));
-        if facility.regulation.0.is_some() != state.regulation_centres.contains(&id) {
+        if facility.regulation.is_some() != state.regulation_centres.contains(&id) {
             return Some(Violation::DirectoryMismatch(facility.clues));
         }
         if facility.status == FacilityStatus::Merged {

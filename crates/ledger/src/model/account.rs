@@ -1,7 +1,6 @@
 //! Staff accounts, which sign in with a password and an authenticator app.
 
 use crate::limits::USERNAME_BYTES_MAX;
-use crate::model::AddedField;
 use crate::model::cluster::author::{Author, Role};
 use crate::model::ids::FacilityId;
 use crate::model::moment::{Moment, Revision};
@@ -82,8 +81,8 @@ pub struct AccountProfile {
     /// Whether the holder may manage the facility's accounts.
     pub manager: bool,
     /// The holder's job.
-    #[level(StaffJobs)]
-    pub job: AddedField<Job>,
+    #[added(StaffJobs)]
+    pub job: Option<Job>,
 }
 
 impl AccountProfile {
@@ -98,7 +97,7 @@ impl AccountProfile {
     /// because they invite staff of every job, and could use any of those invitations.
     #[must_use]
     pub fn default_permissions(&self) -> Permissions {
-        match self.job.0 {
+        match self.job {
             Some(job) if !self.manager => {
                 let of_role = if self.role == Role::Desk { DESK_PERMISSIONS } else { &[] };
                 job.permissions().iter().chain(of_role).copied().collect()
@@ -145,9 +144,11 @@ pub struct Account {
     /// until it is invited again.
     pub locked_until: Moment,
     /// The permissions that a manager set in place of the defaults.
-    pub permissions: AddedField<Permissions>,
+    #[added]
+    pub permissions: Option<Permissions>,
     /// The permissions that the holder took for a limited time.
-    pub taken: AddedField<TakenPermissions>,
+    #[added]
+    pub taken: Option<TakenPermissions>,
 }
 
 impl Account {
@@ -166,7 +167,7 @@ impl Account {
     /// Returns the account's permissions, without those that its holder took.
     #[must_use]
     pub fn granted_permissions(&self) -> Permissions {
-        self.permissions.0.unwrap_or_else(|| self.profile.default_permissions())
+        self.permissions.unwrap_or_else(|| self.profile.default_permissions())
     }
 
     /// Iterates over the taken permissions that no manager has ended, including expired ones.
@@ -182,20 +183,20 @@ impl Account {
     }
 
     pub(crate) fn taken_permissions(&self) -> impl Iterator<Item = &TakenPermission> {
-        self.taken.0.iter().flat_map(|taken| &taken.all)
+        self.taken.iter().flat_map(|taken| &taken.all)
     }
 
     pub(crate) fn taken_permissions_mut(&mut self) -> impl Iterator<Item = &mut TakenPermission> {
-        self.taken.0.iter_mut().flat_map(|taken| &mut taken.all)
+        self.taken.iter_mut().flat_map(|taken| &mut taken.all)
     }
 
     /// Returns the account with this job. A new job brings its own permissions, except that a
     /// manager's do not depend on the job.
     pub(crate) fn with_job(&self, job: Option<Job>) -> Self {
         let mut account = self.clone();
-        account.profile.job.0 = job;
-        if job != self.profile.job.0 && !self.profile.manager {
-            account.permissions.0 = None;
+        account.profile.job = job;
+        if job != self.profile.job && !self.profile.manager {
+            account.permissions = None;
         }
         account
     }

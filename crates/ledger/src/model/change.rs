@@ -1,9 +1,9 @@
 //! Recent changes by operators and managers, and what is needed to undo them.
 
 use super::{
-    AddedField, Affiliation, Agenda, AgendaId, Alias, Author, Clues, Facility, FacilityId,
-    FacilityProfile, Fields, Institution, InstitutionCode, Medicine, MedicineId, Moment, PersonId,
-    PolicyVersion, RecordField, Registered, Revision, Schedule, ServiceId, Timetable,
+    Affiliation, Agenda, AgendaId, Alias, Author, Clues, Facility, FacilityId, FacilityProfile,
+    Fields, Institution, InstitutionCode, Medicine, MedicineId, Moment, PersonId, PolicyVersion,
+    RecordField, Registered, Revision, Schedule, ServiceId, Timetable,
 };
 use crate::limits::UNDO_SECONDS;
 use alloc::sync::Arc;
@@ -72,9 +72,11 @@ pub struct RecentChange {
     /// The step at which an unfinished undo continues.
     pub cursor: Option<UndoSubject>,
     /// Set if it is the undo of another change, whose kind it then has.
-    pub origin: AddedField<UndoOrigin>,
+    #[added]
+    pub origin: Option<UndoOrigin>,
     /// What an unfinished undo has done so far.
-    pub progress: AddedField<UndoProgress>,
+    #[added]
+    pub progress: Option<UndoProgress>,
 }
 
 /// The change that an undo undid.
@@ -99,7 +101,7 @@ impl RecentChange {
     /// Whether it took another change back.
     #[must_use]
     pub fn is_reversal(&self) -> bool {
-        self.origin.0.is_some_and(|origin| origin.is_reversal)
+        self.origin.is_some_and(|origin| origin.is_reversal)
     }
 
     /// Returns the time from which it can no longer be undone.
@@ -145,11 +147,23 @@ pub enum UndoAction {
     /// keep that value.
     KeepValue,
     /// Put an earlier version of the policy in force.
-    RestorePolicy { before: PolicyVersion, after: AddedField<PolicyVersion> },
+    RestorePolicy {
+        before: PolicyVersion,
+        #[added]
+        after: Option<PolicyVersion>,
+    },
     /// Restore an institution's name and holidays.
-    RestoreInstitution { before: Arc<Institution>, after: AddedField<Arc<Institution>> },
+    RestoreInstitution {
+        before: Arc<Institution>,
+        #[added]
+        after: Option<Arc<Institution>>,
+    },
     /// Restore a medicine's name and group.
-    RestoreMedicine { before: Arc<Medicine>, after: AddedField<Arc<Medicine>> },
+    RestoreMedicine {
+        before: Arc<Medicine>,
+        #[added]
+        after: Option<Arc<Medicine>>,
+    },
     /// Restore a facility's current and former codes.
     RestoreCodes { before: Arc<CodeSet>, after: Arc<CodeSet> },
     /// Restore a facility's catalogue data.
@@ -191,10 +205,10 @@ impl UndoAction {
             Self::RestoreProfile { before, after } => Some(before.differences(after)),
             Self::RestoreHours { before, after } => Some(before.differences(after)),
             Self::RestoreInstitution { before, after } => {
-                after.0.as_ref().map(|after| before.differences(after))
+                after.as_ref().map(|after| before.differences(after))
             }
             Self::RestoreMedicine { before, after } => {
-                after.0.as_ref().map(|after| before.differences(after))
+                after.as_ref().map(|after| before.differences(after))
             }
             _ => None,
         }

@@ -1,7 +1,6 @@
 //! The delivery state of messages to patients, and one-time codes. These records contain neither
 //! contact addresses nor message texts.
 
-use super::added_field::AddedField;
 use super::ids::ServiceId;
 use super::moment::Moment;
 use super::numbered::numbered;
@@ -97,7 +96,8 @@ pub struct Receipts {
     /// Whether it reached the phone.
     pub delivered: bool,
     /// The first provider that gave up for a reason that a repair can remove.
-    pub faulty: AddedField<Provider>,
+    #[added]
+    pub faulty: Option<Provider>,
 }
 
 /// A message about an appointment.
@@ -117,15 +117,15 @@ pub struct PatientMessage {
     /// reached.
     pub media: u8,
     /// When the appointment's links had last been revoked, if ever.
-    #[level(LinkRevocation)]
-    pub links_revoked: AddedField<Moment>,
+    #[added(LinkRevocation)]
+    pub links_revoked: Option<Moment>,
 }
 
 impl PatientMessage {
     /// Returns whom the message was addressed to.
     #[must_use]
     pub const fn audience(&self) -> Audience {
-        Audience { revoked: self.links_revoked.0, media: self.media }
+        Audience { revoked: self.links_revoked, media: self.media }
     }
 }
 
@@ -164,7 +164,8 @@ pub struct Delivery {
     /// When this record last changed.
     pub updated: Moment,
     /// What the providers have reported, if anything.
-    pub receipts: AddedField<Receipts>,
+    #[added]
+    pub receipts: Option<Receipts>,
 }
 
 impl Delivery {

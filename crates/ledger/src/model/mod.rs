@@ -1,7 +1,6 @@
 //! The domain model: plain data types, one concept per file.
 
 mod account;
-mod added_field;
 pub(crate) mod beds;
 mod care;
 pub(crate) mod catalogue;
@@ -30,7 +29,6 @@ mod text;
 pub use account::{
     Account, AccountChange, AccountId, AccountProfile, AccountStatus, Job, Username,
 };
-pub use added_field::AddedField;
 pub use beds::availability::AvailabilitySummary;
 pub use beds::board::{Bed, BedState, Board};
 pub use beds::need::{Need, NeedKind};
@@ -73,7 +71,7 @@ pub use cluster::author::{Author, CallerContext, CitizenSession, Role, Roles};
 pub use cluster::expected_revision::ExpectedRevision;
 pub use cluster::feature_level::{Feature, FeatureLevel};
 pub use cluster::request::{RequestId, is_uuid_v7, uuid_millis};
-pub(crate) use cluster::required_level::RequiredLevel;
+pub(crate) use cluster::required_level::{RequiredLevel, level_if_set};
 pub use cluster::restoration::Restoration;
 pub use commitment::{
     Commitment, CommitmentExtras, Ending, GroupPosition, PackedExtras, Place, Status,

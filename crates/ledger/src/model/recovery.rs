@@ -1,6 +1,5 @@
 //! The worklist of a restore: what staff must settle, and what became of each lost booking.
 
-use super::added_field::AddedField;
 use super::catalogue::clues::Clues;
 use super::catalogue::service::ServiceCode;
 use super::cluster::author::Author;
@@ -205,7 +204,8 @@ pub struct RecoveryItem {
     /// When the item is evicted.
     pub until: Moment,
     /// The dropped changes, if it is about those.
-    pub changes: AddedField<DroppedChanges>,
+    #[added]
+    pub changes: Option<DroppedChanges>,
 }
 
 impl RecoveryItem {
@@ -223,7 +223,7 @@ impl RecoveryItem {
             person: None,
             booking: None,
             until,
-            changes: AddedField(None),
+            changes: None,
         }
     }
 

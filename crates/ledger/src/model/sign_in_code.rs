@@ -1,6 +1,5 @@
 //! The one-time codes with which citizens sign in.
 
-use super::added_field::AddedField;
 use super::moment::Moment;
 use super::people::person::PersonId;
 use crate::limits::CODE_PERIOD_SECONDS;
@@ -23,7 +22,8 @@ pub struct SignInCode {
     pub used_by: Option<[u8; 16]>,
     /// Set if the code's session made the last change to the person's phone. Any other change ends
     /// that session.
-    pub changed_phone: AddedField<bool>,
+    #[added]
+    pub changed_phone: Option<bool>,
 }
 
 impl SignInCode {

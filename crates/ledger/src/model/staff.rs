@@ -1,7 +1,6 @@
 //! Display names of staff, and the IDs of findings (cases of unusual access to patient data).
 
 use crate::limits::{DISPLAY_NAME_BYTES_MAX, ROOM_BYTES_MAX};
-use crate::model::AddedField;
 use crate::model::cluster::author::Author;
 use crate::model::day::Day;
 use crate::model::ids::FacilityId;
@@ -44,8 +43,8 @@ pub struct DisplayName {
     /// A practitioner's consulting room; may be empty.
     pub room: Text<ROOM_BYTES_MAX>,
     /// For a login, the staff number of the practitioner who uses it.
-    #[level(Consultations)]
-    pub practitioner: AddedField<u32>,
+    #[added(Consultations)]
+    pub practitioner: Option<u32>,
 }
 
 /// Identifies a finding, which is a case of unusual access to patient data. There is one finding

@@ -65,7 +65,7 @@ impl Ledger {
         let person = self.state().live_commitment(booking)?.person?;
         let all = self.rows_of(self.studies(), person).into_iter().rev();
         let linked = all.filter(|(_, study)| {
-            [study.booking, study.visit].contains(&booking) && study.cancelled.0.is_none()
+            [study.booking, study.visit].contains(&booking) && study.cancelled.is_none()
         });
         let is_flagged = |study: &Study| {
             // The study can still take place if only the consultation's slot was closed.
@@ -99,7 +99,7 @@ impl Ledger {
     #[must_use]
     pub fn visit_service_of(&self, study: &Study) -> Option<ServiceId> {
         let booked = || Some(self.service_of(self.commitment(study.consultation()?)?.place)?.0);
-        study.visit_service.0.or_else(booked)
+        study.visit_service.or_else(booked)
     }
 
     /// Returns the booking that a person has at a place.

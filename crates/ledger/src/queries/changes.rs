@@ -48,7 +48,7 @@ impl Ledger {
         let undo_of = |id: &Revision| {
             changes.get(*id).filter(|it| it.remaining == 0 && it.cursor.is_none())?;
             let mut all = changes.newest_first(self.revision());
-            let undo = all.find(|(_, it)| it.origin.0.is_some_and(|origin| origin.change == *id));
+            let undo = all.find(|(_, it)| it.origin.is_some_and(|origin| origin.change == *id));
             undo.map(|(undo, _)| undo)
         };
         core::iter::successors(undo_of(&id), undo_of).collect()

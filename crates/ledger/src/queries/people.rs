@@ -99,7 +99,7 @@ impl Ledger {
     pub fn is_session_superseded(&self, person: PersonId, started: Moment) -> bool {
         let extras = self.state().people.record(person).and_then(|record| record.extras.as_ref());
         extras.is_some_and(|extras| {
-            extras.identified.0.is_some_and(|at| started <= at || extras.merged_into.is_some())
+            extras.identified.is_some_and(|at| started <= at || extras.merged_into.is_some())
         })
     }
 

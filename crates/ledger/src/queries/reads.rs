@@ -9,10 +9,10 @@ impl Ledger {
     #[must_use]
     pub fn is_read_permitted_at(&self, command: &Command, now: Moment) -> bool {
         let state = self.state();
-        if let Some(representative) = command.caller.representative.0 {
+        if let Some(representative) = command.caller.representative {
             let today = Day::from_moment(now);
             let find = |person| state.people.representation(person, representative, today);
-            if command.caller.person.0.and_then(find).is_none() {
+            if command.caller.person.and_then(find).is_none() {
                 return false;
             }
         }

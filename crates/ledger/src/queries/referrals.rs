@@ -176,7 +176,7 @@ impl Ledger {
                 && self.service_of(bed.place).is_some_and(|(_, ward)| ward.facility == facility)
         };
         let is_called_off = |bed: &Commitment| {
-            let successor = bed.extras().successor.0;
+            let successor = bed.extras().successor;
             let referred = bed.referral().and_then(|id| self.referral(id)?.commitment);
             let own = bed.person.into_iter().flat_map(|id| self.live_commitments_of_person(id));
             let others = own.chain(successor).chain(referred);

@@ -384,18 +384,18 @@ fn copy_notices(state: &mut State, id: CommitmentId, newest: &Commitment) {
         // A call counts only if it follows the ending, which has just been repeated.
         let called = match booking.status {
             _ if !is_same_outcome => None,
-            Status::Ended(_) => told.called.0.filter(|at| *at >= newest.deadline).map(|_| now),
-            _ => told.called.0,
+            Status::Ended(_) => told.called.filter(|at| *at >= newest.deadline).map(|_| now),
+            _ => told.called,
         };
 
         let mut extras = booking.extras_mut();
-        extras.delivery.0 = told.delivery.0.filter(|it| it.updated <= now).or(extras.delivery.0);
-        extras.called.0 = called;
+        extras.delivery = told.delivery.filter(|it| it.updated <= now).or(extras.delivery);
+        extras.called = called;
         if is_same_outcome {
             extras.attendance_confirmed_at = told.attendance_confirmed_at;
             extras.modality = told.modality;
-            extras.arrived.0 = told.arrived.0.or(extras.arrived.0);
-            extras.insurer.0 = told.insurer.0.or(extras.insurer.0);
+            extras.arrived = told.arrived.or(extras.arrived);
+            extras.insurer = told.insurer.or(extras.insurer);
         }
     });
 }

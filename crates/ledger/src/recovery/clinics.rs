@@ -7,8 +7,8 @@
 use crate::ScheduleEvent;
 use crate::limits::HOLIDAYS_MAX;
 use crate::model::{
-    AbsenceImport, AbsenceImports, AddedField, Agenda, AgendaId, Closure, Day, Holiday, Holidays,
-    Institution, InstitutionCode, Moment, Prehashed, Schedule, ServiceId, Shift, Status, Timetable,
+    AbsenceImport, AbsenceImports, Agenda, AgendaId, Closure, Day, Holiday, Holidays, Institution,
+    InstitutionCode, Moment, Prehashed, Schedule, ServiceId, Shift, Status, Timetable,
 };
 use crate::operations::schedules::block_slots::consecutive_runs;
 use crate::state::{ApplyContext, State};
@@ -97,7 +97,7 @@ impl ApplyContext<'_> {
         days.drain(..past.min(days.len().saturating_sub(HOLIDAYS_MAX)));
 
         if days.len() <= HOLIDAYS_MAX {
-            let holidays = AddedField(Some(Arc::new(Holidays { days })));
+            let holidays = Some(Arc::new(Holidays { days }));
             let institution = Institution { holidays, ..own.clone() };
             self.write_institution(code, institution);
         }
@@ -229,7 +229,7 @@ fn with_later_closures(own: &Schedule, later: &Schedule, since: Day) -> Schedule
             None => list.push(import.clone()),
         }
     }
-    let imports = AddedField((!list.is_empty()).then(|| Prehashed::new(AbsenceImports { list })));
+    let imports = (!list.is_empty()).then(|| Prehashed::new(AbsenceImports { list }));
     Schedule { closures, imports, ..own.clone() }
 }
 
@@ -259,7 +259,7 @@ impl LocalSlot {
         let find = |shifts: &[Shift]| {
             [today, today - 1].into_iter().find_map(|day| {
                 let shift = shifts.iter().find(|it| {
-                    own.is_none_or(|own| it.practitioner.0 == Some(own))
+                    own.is_none_or(|own| it.practitioner == Some(own))
                         && (i64::from(it.first.0)..=i64::from(it.last.0)).contains(&day)
                         && it.weekdays & (1 << (day + SATURDAY).rem_euclid(7)) != 0
                         && span(day, it.from_minute, it.until_minute).contains(&start)
@@ -273,7 +273,7 @@ impl LocalSlot {
         Self {
             minutes,
             day: shift.map_or(today, |(day, _)| day),
-            practitioner: own.or(shift.and_then(|(_, it)| it.practitioner.0)),
+            practitioner: own.or(shift.and_then(|(_, it)| it.practitioner)),
             on_holidays: extra.is_some() || shift.is_some_and(|(_, it)| it.on_holidays),
         }
     }
@@ -282,7 +282,7 @@ impl LocalSlot {
     /// removes the shifts that start on that day.
     fn is_covered_by(&self, closure: &Closure) -> bool {
         let days = i64::from(closure.first.0)..=i64::from(closure.last.0);
-        match closure.practitioner.0 {
+        match closure.practitioner {
             Some(absent) if Some(absent) != self.practitioner => false,
             Some(_) if (closure.from_minute, closure.until_minute) == (0, 0) => {
                 days.contains(&self.day)

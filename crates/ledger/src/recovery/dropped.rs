@@ -6,10 +6,9 @@ use super::edits::edits_of;
 use super::rules::RestoreRule;
 use crate::limits::{DROPPED_FACILITIES_MAX, RECOVERY_ITEM_SECONDS};
 use crate::model::{
-    AddedField, Author, ChangeTopic, Clues, Commitment, CommitmentId, Day, DroppedChanges,
-    FacilityId, FacilityStatus, Moment, Person, PersonId, RecoveryItem, RecoveryReason,
-    RecoverySubject, ReferralId, Role, Service, ServiceCode, ServiceId, ServiceStatus, Status,
-    SuspensionTarget,
+    Author, ChangeTopic, Clues, Commitment, CommitmentId, Day, DroppedChanges, FacilityId,
+    FacilityStatus, Moment, Person, PersonId, RecoveryItem, RecoveryReason, RecoverySubject,
+    ReferralId, Role, Service, ServiceCode, ServiceId, ServiceStatus, Status, SuspensionTarget,
 };
 use crate::state::State;
 use crate::{
@@ -44,7 +43,7 @@ impl State {
             };
             // The worklist is for staff, who need not know which patient made a change.
             let author = Some(author).filter(|it| it.role != Role::Citizen);
-            let facility = event.caller_facility.0.or(event.facility);
+            let facility = event.caller_facility.or(event.facility);
             let clues =
                 facility.and_then(|id| latest.facilities.get(id.0.into())).map(|it| it.clues);
 
@@ -72,7 +71,7 @@ impl State {
         let until = self.moment.plus_seconds(RECOVERY_ITEM_SECONDS);
         let items = groups.into_values().flat_map(join_bulk_changes);
         for (number, ((facility, service), changes)) in (first..).zip(items) {
-            let changes = AddedField(Some(changes));
+            let changes = Some(changes);
             self.worklist.put(RecoveryItem {
                 reason: Some(RecoveryReason::Dropped),
                 facility,

@@ -314,7 +314,7 @@ impl<'a> Later<'a> {
         let number = basis.reference;
         let Some(consent) = self.state.legal_bases.consents.get(number) else { return };
         let is_valid = consent.revoked == Moment::ZERO
-            && consent.proxy.0.is_none()
+            && consent.proxy.is_none()
             && !consent.has_open_dispute()
             && state.people.person(consent.person).is_ok_and(|(id, _)| id == consent.person);
 

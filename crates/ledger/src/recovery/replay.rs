@@ -9,9 +9,9 @@ use crate::events::{Event, EventKind};
 use crate::ledger::Ledger;
 use crate::limits::AGENDA_ID_RESTORE_GAP;
 use crate::model::{
-    AddedField, AgendaId, Basis, BasisKind, CallerContext, Commitment, CommitmentExtras,
-    CommitmentId, ConsentId, Moment, PackedExtras, PatientRecord, Person, PersonId, Place,
-    Representation, Revision, Status,
+    AgendaId, Basis, BasisKind, CallerContext, Commitment, CommitmentExtras, CommitmentId,
+    ConsentId, Moment, PackedExtras, PatientRecord, Person, PersonId, Place, Representation,
+    Revision, Status,
 };
 use crate::operations::{
     BlockSlots, ConfirmCapacity, EndLogins, EndRepresentation, ErasePerson, MarkDifferent,
@@ -54,7 +54,7 @@ impl Ledger {
             // already authorised when the event first happened.
             caller: CallerContext {
                 facility: event.caller_facility,
-                person: AddedField(event.kind.person()),
+                person: event.kind.person(),
                 ..CallerContext::NONE
             },
             policy: event.policy,
@@ -98,7 +98,7 @@ impl ApplyContext<'_> {
             EventKind::Schedule(change) => self.apply_schedule_event(change.clone()),
             EventKind::AgendaPublished { service, agenda, shape, weekly } => {
                 let publish = PublishAgenda { service: *service, shape: *shape };
-                self.replay_publish(*agenda, &publish, weekly.0.is_some())
+                self.replay_publish(*agenda, &publish, weekly.is_some())
             }
             EventKind::Read(ReadEvent::CalendarPut { owner, calendar }) => {
                 self.state.calendars.put(*owner, *calendar);
@@ -423,7 +423,7 @@ impl ApplyContext<'_> {
                 self.assign_bed(id, *place, *number);
             }
             EventKind::Undecided { deadline, .. } => self.await_patient_decision(id, *deadline),
-            EventKind::Ended { ending, time, .. } => self.end_commitment_at(id, *ending, time.0),
+            EventKind::Ended { ending, time, .. } => self.end_commitment_at(id, *ending, *time),
             _ => return false,
         }
         true

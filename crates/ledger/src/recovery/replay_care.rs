@@ -53,7 +53,7 @@ impl ApplyContext<'_> {
         let mut request = self.without_answer(request);
         request.declined = event.change == CareChange::DocumentDeclined;
         // Fetches are not replayed, so the event knows of more fetched versions than the state.
-        if let Some(history) = &mut request.history.0 {
+        if let Some(history) = &mut request.history {
             history.superseded = history.superseded.max(event.count);
         }
         let change = if request.declined { event.change } else { CareChange::DocumentRequested };

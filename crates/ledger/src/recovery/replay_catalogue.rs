@@ -1,7 +1,6 @@
 //! Rebuilds the operations behind catalogue events, so that a restore can replay them.
 
 use crate::EventKind;
-use crate::model::AddedField;
 use crate::operations::command::Operation;
 use crate::operations::{
     CloseFacility, CloseService, MergeFacility, PutInstitution, ReopenFacility, ReopenService,
@@ -15,11 +14,7 @@ impl State {
     pub(super) fn catalogue_operation(&self, event: &EventKind) -> Option<Operation> {
         Some(match event.clone() {
             EventKind::InstitutionPut { code, institution } => {
-                Operation::PutInstitution(PutInstitution {
-                    code,
-                    institution,
-                    expected: AddedField(None),
-                })
+                Operation::PutInstitution(PutInstitution { code, institution, expected: None })
             }
             EventKind::FacilityClosed { clues } => {
                 Operation::CloseFacility(CloseFacility { facility: *self.directory.get(&clues)? })
@@ -45,7 +40,7 @@ impl State {
                 Operation::SetPreparation(SetPreparation { service, text })
             }
             EventKind::IntakeSet { service, intake } => {
-                Operation::SetIntake(SetIntake { service, intake, expected: AddedField(None) })
+                Operation::SetIntake(SetIntake { service, intake, expected: None })
             }
             // These events lack the data to rebuild their change.
             EventKind::FacilityPut { .. } | EventKind::EnvelopeKeyPublished { .. } => return None,

@@ -1,7 +1,7 @@
 //! Replays the events about staff.
 
 use crate::events::staff::StaffEvent;
-use crate::model::{AddedField, StaffMember};
+use crate::model::StaffMember;
 use crate::operations::{AddService, EditFacility, PutDisplayName, PutOnCall, PutService};
 use crate::state::ApplyContext;
 
@@ -29,7 +29,7 @@ impl ApplyContext<'_> {
                 is_next && AddService { facility, service }.apply(self).is_ok()
             }
             StaffEvent::FacilityEdited { facility, edit } => {
-                EditFacility { facility, edit, expected: AddedField(None) }.apply(self).is_ok()
+                EditFacility { facility, edit, expected: None }.apply(self).is_ok()
             }
             StaffEvent::BedsStated { service, beds, is_plausible } => {
                 self.record_stated_beds(service, beds, is_plausible)
@@ -58,7 +58,7 @@ impl ApplyContext<'_> {
                 self.set_regulation_centre(facility, enabled)
             }
             StaffEvent::OnCallPut { facility, on_call } => {
-                PutOnCall { facility, on_call, expected: AddedField(None) }.apply(self).is_ok()
+                PutOnCall { facility, on_call, expected: None }.apply(self).is_ok()
             }
             // The event lacks the note.
             StaffEvent::ShiftNotesChanged { .. } => false,

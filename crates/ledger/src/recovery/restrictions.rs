@@ -5,8 +5,8 @@
 
 use crate::limits::{SUSPENSIONS_MAX, WEEK_SECONDS};
 use crate::model::{
-    AddedField, DeclaredCapability, Facility, FacilityCapabilities, FacilityEdit, FacilityId,
-    FacilityStatus, Moment, Service, ServiceId, ServiceStatus, Sex, Suspension, SuspensionTarget,
+    DeclaredCapability, Facility, FacilityCapabilities, FacilityEdit, FacilityId, FacilityStatus,
+    Moment, Service, ServiceId, ServiceStatus, Sex, Suspension, SuspensionTarget,
 };
 use crate::operations::{CloseFacility, CloseService, EditFacility, SetIntake};
 use crate::state::{ApplyContext, State};
@@ -93,7 +93,7 @@ impl ApplyContext<'_> {
                     if newest.intake.requires_order() {
                         intake.order_required = newest.intake.order_required;
                     }
-                    drop(SetIntake { service, intake, expected: AddedField(None) }.apply(self));
+                    drop(SetIntake { service, intake, expected: None }.apply(self));
                 }
             }
             (
@@ -192,8 +192,8 @@ impl ApplyContext<'_> {
         let Some((restored, newest)) = self.state.facility_in_both(latest, facility) else {
             return;
         };
-        let own = restored.profile.capabilities.0.as_deref();
-        let later = newest.profile.capabilities.0.as_deref();
+        let own = restored.profile.capabilities.as_deref();
+        let later = newest.profile.capabilities.as_deref();
         let remaining =
             |it: &DeclaredCapability| match later.and_then(|later| later.get(it.capability)) {
                 Some(later) if later.is_absent || has_lost_hours(it, later) => Some(later.clone()),
@@ -217,7 +217,7 @@ impl ApplyContext<'_> {
         let capabilities = Some(Arc::new(FacilityCapabilities { declared, offsets }));
         let edit =
             FacilityEdit { telephone: None, address: None, capabilities, follow_catalogue: false };
-        drop(EditFacility { facility, edit, expected: AddedField(None) }.apply(self));
+        drop(EditFacility { facility, edit, expected: None }.apply(self));
     }
 }
 

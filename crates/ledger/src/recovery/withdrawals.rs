@@ -67,7 +67,7 @@ impl ApplyContext<'_> {
         let [details, consents, journal] =
             core::array::from_fn(|index| own.retention()[index] < newest.retention()[index]);
         // Starting to store details saves none, unless some await their destruction.
-        let has_details = own.details_days.0.is_some()
+        let has_details = own.details_days.is_some()
             || self.state.changes.grace_periods(Moment::ZERO).next().is_some();
 
         let mut policy = own.clone();

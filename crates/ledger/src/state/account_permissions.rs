@@ -12,7 +12,7 @@ impl State {
     /// Returns a login's account, if the policy limits accounts to their permissions.
     pub fn restricted_account(&self, login: Author) -> Option<&Account> {
         let (_, policy) = self.legal_bases.policy()?;
-        if policy.enforce_jobs.0 == Some(true) { self.accounts.by_login(login) } else { None }
+        if policy.enforce_jobs == Some(true) { self.accounts.by_login(login) } else { None }
     }
 
     /// Whether a manager may give these permissions to an account. Those that the manager only took
@@ -44,7 +44,7 @@ impl ApplyContext<'_> {
     /// Sets an account's permissions. Returns whether the account exists.
     pub fn set_permissions(&mut self, login: Author, permissions: Option<Permissions>) -> bool {
         let event = StaffEvent::PermissionsSet { login, permissions };
-        self.update_account(login, event, |account| account.permissions.0 = permissions)
+        self.update_account(login, event, |account| account.permissions = permissions)
     }
 
     /// Gives an account a permission for a limited time. Returns whether the account exists.
@@ -60,7 +60,7 @@ impl ApplyContext<'_> {
         self.update_account(login, event, |account| {
             let others = account.taken_permissions().filter(|it| it.permission != permission);
             let all = others.copied().chain([taken]).collect();
-            account.taken.0 = Some(TakenPermissions { all });
+            account.taken = Some(TakenPermissions { all });
         })
     }
 

@@ -7,8 +7,8 @@ use crate::limits::{
     INVITERS_MAX, REVOKED_ACCOUNT_SECONDS_MIN,
 };
 use crate::model::{
-    Account, AccountChange, AccountId, AccountProfile, AddedField, Author, FacilityId, Feature,
-    Job, Moment, Role, Username,
+    Account, AccountChange, AccountId, AccountProfile, Author, FacilityId, Feature, Job, Moment,
+    Role, Username,
 };
 use crate::{EventKind, Limit, Rejection, StaffEvent};
 use imbl::{OrdMap, OrdSet};
@@ -202,8 +202,7 @@ impl State {
         let policy = self.legal_bases.policy();
         let is_feeder =
             policy.is_some_and(|(_, it)| it.feed_senders().contains(&profile.login(id)));
-        let adjusted =
-            self.accounts.get(id).and_then(|it| it.with_job(profile.job.0).permissions.0);
+        let adjusted = self.accounts.get(id).and_then(|it| it.with_job(profile.job).permissions);
         let permissions = adjusted.unwrap_or_else(|| profile.default_permissions());
         let is_within_own_access = profile.role == login.role
             && !profile.manager
@@ -226,8 +225,8 @@ impl ApplyContext<'_> {
         inviters.drain(..inviters.len().saturating_sub(INVITERS_MAX));
         let change = former.map_or(AccountChange::Invited, |_| AccountChange::Reinvited);
         let mut account = Account {
-            permissions: AddedField(former.and_then(|it| it.with_job(profile.job.0).permissions.0)),
-            taken: AddedField(former.and_then(|former| former.taken.0.clone())),
+            permissions: former.and_then(|it| it.with_job(profile.job).permissions),
+            taken: former.and_then(|former| former.taken.clone()),
             profile,
             inviters,
             invitation: self.revision,
@@ -264,7 +263,7 @@ impl ApplyContext<'_> {
     /// Sets an account's job. Returns whether the account exists.
     pub fn set_account_job(&mut self, id: AccountId, job: Option<Job>) -> bool {
         let Some(account) = self.state.accounts.get(id) else { return false };
-        if account.profile.job.0 != job {
+        if account.profile.job != job {
             self.state.accounts.update(id, |account| *account = account.with_job(job));
             self.emit_account_change(id, AccountChange::JobSet);
         }
@@ -320,7 +319,7 @@ impl ApplyContext<'_> {
             // the account again.
             AccountChange::Locked => true,
             AccountChange::Revoked => self.revoke_account(id),
-            AccountChange::JobSet => self.set_account_job(id, profile.job.0),
+            AccountChange::JobSet => self.set_account_job(id, profile.job),
         }
     }
 }

@@ -124,7 +124,7 @@ impl ApplyContext<'_> {
         }
         let agendas = self.state.services.update(u64::from(id.0), |service| {
             service.status = ServiceStatus::Closed;
-            service.timetable.0 = None;
+            service.timetable = None;
             if let Some(ward) = &mut service.ward {
                 ward.invalidate_report();
             }

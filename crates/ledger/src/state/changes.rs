@@ -11,8 +11,8 @@ use crate::limits::{
     IMPORT_PAUSE_SECONDS_MAX, IMPORT_SECONDS_MAX, RECENT_CHANGES_MAX,
 };
 use crate::model::{
-    AddedField, ChangeKind, ChangeRecord, Feature, InstitutionCode, Moment, PersonId, Policy,
-    PolicyVersion, RecentChange, Revision, UndoAction, UndoOrigin, UndoStep, UndoSubject,
+    ChangeKind, ChangeRecord, Feature, InstitutionCode, Moment, PersonId, Policy, PolicyVersion,
+    RecentChange, Revision, UndoAction, UndoOrigin, UndoStep, UndoSubject,
 };
 use alloc::vec::Vec;
 use imbl::{OrdMap, OrdSet};
@@ -316,8 +316,8 @@ impl ApplyContext<'_> {
     }
 
     /// Returns a record's new value for its step, from the level at which steps keep it.
-    pub(crate) fn value_after<T>(&self, value: T) -> AddedField<T> {
-        AddedField(self.state.level.supports(Feature::ReversibleUndo).then_some(value))
+    pub(crate) fn value_after<T>(&self, value: T) -> Option<T> {
+        self.state.level.supports(Feature::ReversibleUndo).then_some(value)
     }
 
     /// Returns the change that this command continues.
@@ -344,8 +344,8 @@ impl ApplyContext<'_> {
             restored: 0,
             lost: 0,
             cursor: None,
-            origin: AddedField(origin),
-            progress: AddedField(None),
+            origin,
+            progress: None,
         };
         self.state.changes.changes.insert(self.revision, change);
         self.revision

@@ -59,7 +59,7 @@ impl State {
         let Some((Moment::MAX, Timer::Commitment(id))) = self.deadlines.get_max() else {
             return None;
         };
-        Some((*id, self.legal_bases.policy()?.1.overdue_seconds.0?))
+        Some((*id, self.legal_bases.policy()?.1.overdue_seconds?))
     }
 
     /// Returns the retention of an ended commitment, in seconds.
@@ -125,7 +125,7 @@ impl ApplyContext<'_> {
             }
             (Status::Booked, Place::Bed(service)) => {
                 let policy = self.state.legal_bases.policy();
-                let grace = policy.and_then(|(_, policy)| policy.overdue_seconds.0);
+                let grace = policy.and_then(|(_, policy)| policy.overdue_seconds);
                 let until = grace.map(|seconds| self.moment.plus_seconds(u64::from(seconds)));
                 self.state.set_deadline(id, until.unwrap_or(Moment::MAX));
                 if until.is_none() {

@@ -2,7 +2,7 @@
 
 use super::Journal;
 use crate::digest::Digest;
-use crate::model::{AddedField, FeatureLevel, Moment, Restoration, Revision};
+use crate::model::{FeatureLevel, Moment, Restoration, Revision};
 use alloc::vec::Vec;
 
 /// The counters and other checkpoint data that belong to no record.
@@ -34,7 +34,7 @@ pub struct Meta {
     /// The next consent ID.
     pub next_consent: u64,
     /// The consent ID at which the eviction of ended consents resumes.
-    pub consent_sweep: AddedField<u64>,
+    pub consent_sweep: Option<u64>,
     /// The next judicial order ID.
     pub next_order: u64,
     /// The next consent request ID.

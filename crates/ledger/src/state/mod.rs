@@ -56,9 +56,9 @@ use crate::collections::persistent_array::PersistentArray;
 use crate::digest::{Digest, record_hash};
 use crate::events::{Event, EventKind};
 use crate::model::{
-    AddedField, Agenda, AgendaId, Author, CallerContext, Clues, Commitment, CommitmentId, Envelope,
-    Facility, FacilityId, FeatureLevel, Institution, InstitutionCode, JustificationId, Moment,
-    PersonId, PolicyVersion, PresenceState, Restoration, Revision, Service, ServiceId,
+    Agenda, AgendaId, Author, CallerContext, Clues, Commitment, CommitmentId, Envelope, Facility,
+    FacilityId, FeatureLevel, Institution, InstitutionCode, JustificationId, Moment, PersonId,
+    PolicyVersion, PresenceState, Restoration, Revision, Service, ServiceId,
 };
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -185,7 +185,7 @@ impl ApplyContext<'_> {
             moment: self.moment,
             facility,
             author,
-            caller_facility: AddedField(caller_facility),
+            caller_facility,
             policy: self.policy,
             kind,
         });

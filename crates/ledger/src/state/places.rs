@@ -5,8 +5,8 @@ use crate::events::EventKind;
 use crate::limits;
 use crate::limits::ARRIVAL_SECONDS_DEFAULT;
 use crate::model::{
-    AddedField, Agenda, Booker, Commitment, CommitmentId, Ending, FacilityId, Feature, Moment,
-    Place, Registered, Service, ServiceId, ServiceStatus, SlotId, Status,
+    Agenda, Booker, Commitment, CommitmentId, Ending, FacilityId, Feature, Moment, Place,
+    Registered, Service, ServiceId, ServiceStatus, SlotId, Status,
 };
 use crate::rejection::Rejection;
 use alloc::sync::Arc;
@@ -114,12 +114,12 @@ impl State {
     /// Returns how many more patients a ward may take over capacity; `None` without a limit.
     pub fn overcapacity_left(&self, id: ServiceId) -> Option<usize> {
         let times = self.referral_times();
-        let policy = times.overcapacity.0.as_ref()?;
+        let policy = times.overcapacity.as_ref()?;
         let ward = self.services.get(u64::from(id.0))?.ward.as_ref()?;
 
         // Count only the patients sent since the ward last reported spare capacity. Those sent
         // earlier have a bed by now.
-        let recent = ward.live.range(ward.placed_through.0.unwrap_or(0) + 1..);
+        let recent = ward.live.range(ward.placed_through.unwrap_or(0) + 1..);
         let live = recent.filter_map(|(_, id)| self.commitments.get(id.0));
         let taken = live.filter(|commitment| commitment.is_overcapacity()).count();
         Some((policy.beds as usize).saturating_sub(taken))
@@ -277,10 +277,10 @@ impl ApplyContext<'_> {
                 transferred_from,
                 overcapacity: reason.is_some(),
                 reason,
-                sender: AddedField(commitment.sender()),
-                agreed: AddedField(commitment.agreed()),
+                sender: commitment.sender(),
+                agreed: commitment.agreed(),
                 visit: commitment.visit_flags().to_field(),
-                length_seconds: AddedField(self.state.journalled_length(&commitment)),
+                length_seconds: self.state.journalled_length(&commitment),
             },
         );
         if commitment.deadline < Moment::MAX {
@@ -303,7 +303,7 @@ impl ApplyContext<'_> {
                 counted && (overcapacity || has_capacity),
                 "a slot was granted without free capacity"
             );
-            agenda.staffing.0.is_some()
+            agenda.staffing.is_some()
         });
         if is_staffed == Some(true) {
             self.state.update_practitioner_busy(slot, self.moment);
@@ -321,7 +321,7 @@ impl ApplyContext<'_> {
     /// Like [`Self::end_commitment`], and journals the earlier `time` that staff stated. The place
     /// is vacated now, and the time for corrections starts now.
     pub fn end_commitment_at(&mut self, id: CommitmentId, ending: Ending, time: Option<Moment>) {
-        let provided = AddedField(self.provided_care(id, ending));
+        let provided = self.provided_care(id, ending);
         self.track_cancellation(id, ending);
         self.state.set_deadline(id, Moment::MAX);
         self.clear_pending_decision(id);
@@ -370,7 +370,7 @@ impl ApplyContext<'_> {
             person,
             start,
             provided,
-            time: AddedField(time),
+            time,
         };
         self.emit(Some(facility), ended);
         if ending == Ending::Fulfilled {
@@ -401,7 +401,7 @@ impl ApplyContext<'_> {
         let is_staffed = self.state.agendas.update_derived(u64::from(slot.agenda.0), |agenda| {
             let removed = agenda.taken.remove(id, slot.index);
             assert!(removed, "the commitment is missing from its agenda");
-            agenda.staffing.0.is_some()
+            agenda.staffing.is_some()
         });
         if is_staffed == Some(true) {
             self.state.update_practitioner_busy(slot, self.moment);

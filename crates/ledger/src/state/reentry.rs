@@ -5,9 +5,8 @@ use super::{ApplyContext, State};
 use crate::events::EventKind;
 use crate::limits::{RECOVERY_ITEM_SECONDS, RECOVERY_RETRIES_MAX};
 use crate::model::{
-    Action, AddedField, Basis, BasisKind, CloseReason, Commitment, CommitmentId, Ending,
-    GroupPosition, Moment, Place, RecoveryItem, RecoveryReason, RecoverySubject, ReferralId,
-    ServiceId, SlotId, Status,
+    Action, Basis, BasisKind, CloseReason, Commitment, CommitmentId, Ending, GroupPosition, Moment,
+    Place, RecoveryItem, RecoveryReason, RecoverySubject, ReferralId, ServiceId, SlotId, Status,
 };
 use crate::rejection::Rejection;
 use alloc::vec::Vec;
@@ -144,7 +143,7 @@ pub(crate) fn portable(booking: &Commitment) -> Commitment {
         extras.basis = booking.effective_basis().copied();
         extras.decision_deadline = None;
         extras.referral = None;
-        extras.referrals_closed_at = AddedField(None);
+        extras.referrals_closed_at = None;
     }
     copy
 }
@@ -217,7 +216,7 @@ impl ApplyContext<'_> {
             let facilities = self.state.facilities.len();
             let mut extras = booking.extras_mut();
             extras.basis = basis;
-            extras.sender.0.take_if(|sender| u64::from(sender.0) >= facilities);
+            extras.sender.take_if(|sender| u64::from(sender.0) >= facilities);
         }
         let series = booking.series();
         let replaced = booking.extras().transferred_from;
@@ -302,8 +301,8 @@ impl ApplyContext<'_> {
         });
 
         let crossing = self.crossing(commitment);
-        let time = AddedField(None);
-        let lacks_capability = AddedField(None);
+        let time = None;
+        let lacks_capability = None;
         let arrived = EventKind::Arrived { commitment, crossing, lacks_capability, time };
         self.emit(self.facility_of(commitment), arrived);
         self.on_arrival(commitment, time);

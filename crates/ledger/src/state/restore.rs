@@ -145,7 +145,7 @@ impl Restorer {
         if let Some(due) = facility.next_resumption() {
             self.state.deadlines.insert((due, Timer::Suspension(id)));
         }
-        if facility.regulation.0.is_some() {
+        if facility.regulation.is_some() {
             self.state.regulation_centres.insert(id);
         }
         self.state.facilities.insert(number, facility);

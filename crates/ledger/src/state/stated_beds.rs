@@ -44,7 +44,7 @@ impl State {
     /// facility's limit meanwhile. The staff's number then awaits confirmation.
     pub(super) fn review_stated_beds(&mut self, id: ServiceId) {
         let Some((_, ward)) = self.open_ward(id) else { return };
-        let Some(StatedBeds { beds, approved }) = ward.stated.0 else { return };
+        let Some(StatedBeds { beds, approved }) = ward.stated else { return };
         if self.is_plausible(id, ward.confirmed_beds()) {
             return;
         }

@@ -102,8 +102,7 @@ impl State {
             let before = facility.next_resumption();
             let others = facility.suspensions().iter().filter(|other| other.target != target);
             let current: Vec<_> = others.copied().chain(suspension).collect();
-            facility.suspensions.0 =
-                (!current.is_empty()).then(|| Arc::new(Suspensions { current }));
+            facility.suspensions = (!current.is_empty()).then(|| Arc::new(Suspensions { current }));
             (before, facility.next_resumption())
         });
         let Some((before, after)) = timers else { return false };

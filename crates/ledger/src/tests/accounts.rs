@@ -5,9 +5,9 @@ use crate::limits::{
     SIGN_IN_FAILURES_MAX, TAKEN_PERMISSION_SECONDS,
 };
 use crate::model::{
-    AccountId, AccountProfile, AccountStatus, AddedField, Author, CallerContext, DisplayName,
-    Encrypted, FacilityId, Job, Moment, Permission, PermissionReason, Permissions, PersonId, Role,
-    Text, Username,
+    AccountId, AccountProfile, AccountStatus, Author, CallerContext, DisplayName, Encrypted,
+    FacilityId, Job, Moment, Permission, PermissionReason, Permissions, PersonId, Role, Text,
+    Username,
 };
 use crate::operations::{
     AcceptInvitation, EndTakenPermission, InviteAccount, RecordDeath, RecordSignInFailure,
@@ -38,7 +38,7 @@ fn invitation(id: u64, role: Role, facility: u32, manager: bool) -> Operation {
         role,
         facility: FacilityId(facility),
         manager,
-        job: AddedField(None),
+        job: None,
     };
     let name = DisplayName {
         text: Text::new("Muestra").unwrap(),
@@ -64,7 +64,7 @@ fn invitation_with_job(id: u64, job: Job) -> Operation {
     let Operation::InviteAccount(mut invite) = invitation(id, Role::Facility, 0, false) else {
         panic!("not an invitation")
     };
-    invite.profile.job = AddedField(Some(job));
+    invite.profile.job = Some(job);
     Operation::InviteAccount(invite)
 }
 
@@ -75,8 +75,7 @@ fn job_change(id: u64, job: Option<Job>) -> Operation {
 impl Script {
     /// Applies an operation from a caller who works at facility 0.
     fn send(&mut self, author: Author, operation: Operation) -> Result<(), Rejection> {
-        let caller =
-            CallerContext { facility: AddedField(Some(FacilityId(0))), ..CallerContext::NONE };
+        let caller = CallerContext { facility: Some(FacilityId(0)), ..CallerContext::NONE };
         let command =
             Command { author: Some(author), caller, ..Command::without_request_id(operation) };
         match self
@@ -116,7 +115,7 @@ impl Script {
     }
 
     fn account_job(&self, id: u64) -> Option<Job> {
-        self.ledger.account(AccountId(id)).unwrap().profile.job.0
+        self.ledger.account(AccountId(id)).unwrap().profile.job
     }
 
     fn account_status(&self, id: u64) -> AccountStatus {

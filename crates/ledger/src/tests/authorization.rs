@@ -121,7 +121,7 @@ fn facility_admits_only_its_own_patients() {
     );
     let arrived =
         script.events.iter().find(|event| matches!(event.kind, EventKind::Arrived { .. }));
-    assert_eq!(arrived.map(|event| event.caller_facility.0), Some(Some(FacilityId(1))));
+    assert_eq!(arrived.map(|event| event.caller_facility), Some(Some(FacilityId(1))));
 }
 
 /// A read of personal data is recorded in the journal even if the caller is anonymous.
@@ -136,7 +136,7 @@ fn recorded_read_is_journalled() {
     );
     let disclosures = script.events.iter().filter_map(|event| match event.kind {
         EventKind::Disclosed { institution, .. } => {
-            Some((event.author.is_some(), event.caller_facility.0.is_some(), institution.is_some()))
+            Some((event.author.is_some(), event.caller_facility.is_some(), institution.is_some()))
         }
         _ => None,
     });

@@ -206,7 +206,7 @@ fn undone_closure_restores_the_schedule_and_its_practitioners() {
     );
     let clinic = script.ledger.agenda(AgendaId(1)).unwrap().service;
     let schedule = |script: &Script| {
-        let timetable = script.ledger.service(clinic).unwrap().timetable.0.clone();
+        let timetable = script.ledger.service(clinic).unwrap().timetable.clone();
         timetable.map(|it| (it.schedule.clone(), it.horizon.clone()))
     };
     let before = schedule(&script);

@@ -2,8 +2,8 @@
 
 use crate::model::Registered::{self, Confirmed, Proposed};
 use crate::model::{
-    AddedField, Author, BedArea, BedType, ExpectedRevision, FacilityEdit, FacilityId, FeatureLevel,
-    Level, Revision, Role, ServiceId, ServiceKind, Text,
+    Author, BedArea, BedType, ExpectedRevision, FacilityEdit, FacilityId, FeatureLevel, Level,
+    Revision, Role, ServiceId, ServiceKind, Text,
 };
 use crate::operations::{
     AddService, CloseService, ConfirmCapacity, EditFacility, PutFacility, PutService, RaiseLevel,
@@ -28,7 +28,7 @@ fn ward(code: &str, beds: u32) -> PutService {
 /// Returns a hospital with 200 beds, to which staff may add 40.
 fn catalogue_row() -> PutFacility {
     let mut row = PutFacility::example(CLUES, vec![ward("small", 6), ward("large", 194)]);
-    row.profile.telephone.0 = Text::new("imported").ok();
+    row.profile.telephone = Text::new("imported").ok();
     row
 }
 
@@ -86,14 +86,14 @@ impl Hospital {
     }
 
     fn edit(&mut self, edit: FacilityEdit, read: Option<Revision>) -> Outcome {
-        let expected = AddedField(read.map(|read| ExpectedRevision { read }));
+        let expected = read.map(|read| ExpectedRevision { read });
         let edit = EditFacility { facility: FACILITY, edit, expected };
         self.apply(Role::Facility, Operation::EditFacility(edit))
     }
 
     fn contact(&self) -> [Option<&str>; 2] {
         let profile = &self.0.ledger.facility(FACILITY).unwrap().profile;
-        [profile.telephone.0.as_deref(), profile.address.0.as_deref()]
+        [profile.telephone.as_deref(), profile.address.as_deref()]
     }
 }
 
@@ -154,7 +154,7 @@ fn ward_added_by_staff_is_only_proposed_at_level_10() {
 fn import_keeps_edits_until_the_facility_follows_the_catalogue() {
     let mut hospital = Hospital::new();
     let mut row = catalogue_row();
-    row.profile.address.0 = Text::new("street").ok();
+    row.profile.address = Text::new("street").ok();
     hospital.set("small", 8);
     for (text, kept) in [("edited", Some("edited")), ("", None)] {
         hospital.edit(telephone(text), None);

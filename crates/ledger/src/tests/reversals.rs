@@ -185,7 +185,7 @@ const WRONG_POLICY: &str = "
 
 fn policy_settings(script: &Script) -> (Option<u16>, u32, u32) {
     let (_, policy) = script.ledger.policy().unwrap();
-    (policy.details_days.0, policy.decide_seconds, policy.answer_seconds)
+    (policy.details_days, policy.decide_seconds, policy.answer_seconds)
 }
 
 #[test]

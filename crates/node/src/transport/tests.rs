@@ -63,7 +63,7 @@ async fn three_nodes_reach_consensus_over_sockets() {
         institution: Institution::with_name(
             Text::new("IMSS-Bienestar").expect("the text fits the limit"),
         ),
-        expected: ledger::model::AddedField(None),
+        expected: None,
     });
     for (replica, member) in &nodes {
         let command = Command::without_request_id(operation.clone());

@@ -136,7 +136,7 @@ impl<'a> From<&'a FacilityProfile> for Place<'a> {
     fn from(profile: &'a FacilityProfile) -> Self {
         Self {
             name: &profile.name,
-            address: profile.address.0.as_deref().unwrap_or_default(),
+            address: profile.address.as_deref().unwrap_or_default(),
             municipality: profile.municipality.into(),
             position: Some(profile.position),
         }

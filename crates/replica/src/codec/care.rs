@@ -21,7 +21,7 @@ use ledger::{CareChange, CareEvent};
 messages! {
     BookStudy {
         1 one person, 2 maybe study, 3 one visit, 4 one result_seconds, 5 maybe replaces,
-        10 added order, 11 added without_visit
+        10 maybe order, 11 maybe without_visit
     }
     StudyOrder { 1 one examination, 2 one reason, 3 maybe facility }
     CancelStudy { 1 one study, 2 one with_visit }
@@ -38,13 +38,13 @@ messages! {
     Dispense { 1 one line, 2 one pharmacy, 3 one packs, 4 maybe collector }
     UndoDispense { 1 one line, 2 one pharmacy, 3 one number }
     RecordLineNotice {
-        1 one line, 2 one number, 3 one delivered, 10 added audience, 11 added awaits_receipt
+        1 one line, 2 one number, 3 one delivered, 10 maybe audience, 11 maybe awaits_receipt
     }
     RecordLineCall { 1 one line, 2 maybe number, 3 one reached }
     PublishDocument { 1 one person, 2 one custodian, 3 one kind, 4 one date, 5 one hash }
     RemoveDocument { 1 one document }
     ReadDocuments { 1 one person, 2 one reader }
-    RequestDocument { 1 one document, 2 one person, 3 one reader, 20 added has_store }
+    RequestDocument { 1 one document, 2 one person, 3 one reader, 20 maybe has_store }
     SendDocument { 1 one request, 2 one hash, 3 one sealed, 4 one sealed_to }
     FetchDocument { 1 one request, 2 one hash }
     DeclineDocument { 1 one request }
@@ -62,7 +62,7 @@ messages! {
     Study {
         1 one person, 2 one specialty, 3 one booking, 4 one performer, 5 one visit, 6 one orderer,
         7 one result_seconds, 8 maybe author, 9 maybe origin, 10 maybe result, 11 one deadline,
-        20 added visit_service, 21 added cancelled, 22 added order
+        20 maybe visit_service, 21 maybe cancelled, 22 maybe order
     }
     Medicine { 1 one clave, 2 one name, 3 one group }
     Pharmacy {
@@ -73,8 +73,8 @@ messages! {
     PrescriptionLine {
         1 one person, 2 one medicine, 3 one packs, 4 one folio, 5 one issuer, 6 one near,
         7 one state, 8 one entered, 9 one expires, 10 one status, 11 maybe reservation,
-        12 many supplies, 13 one paused_until, 14 one notice, 15 one notices, 30 added audience,
-        31 added follow_up
+        12 many supplies, 13 one paused_until, 14 one notice, 15 one notices, 30 maybe audience,
+        31 maybe follow_up
     }
     NoticeFollowUp { 1 one queued, 2 one awaits_receipt, 3 maybe called }
     Reservation { 1 one pharmacy, 2 one packs, 3 one deadline, 4 maybe basis }
@@ -86,7 +86,7 @@ messages! {
     DocumentReader { 1 one facility, 2 one at }
     DocumentRequest {
         1 one person, 2 one source, 3 one kind, 4 one custodian, 5 one reader, 6 one requested,
-        7 one due, 8 one deadline, 9 one declined, 10 maybe envelope, 20 added history
+        7 one due, 8 one deadline, 9 one declined, 10 maybe envelope, 20 maybe history
     }
     ResultHistory {
         1 one superseded, 2 maybe answered, 3 one closed, 4 maybe received, 5 many former_readers
@@ -94,7 +94,7 @@ messages! {
     FormerReader { 1 one facility, 2 maybe version }
     Attachment {
         1 one person, 2 one parent, 3 one custodian, 4 maybe file, 5 one released, 6 one uploaded,
-        7 one deadline, 8 maybe uploader, 10 added notice
+        7 one deadline, 8 maybe uploader, 10 maybe notice
     }
     StoredFile { 1 one id, 2 one size, 3 one format, 4 one hash, 5 one key, 6 maybe sealed_to }
     CareEvent {

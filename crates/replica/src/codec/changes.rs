@@ -10,11 +10,11 @@ use ledger::model::{
 use ledger::operations::{StartChange, UndoChange};
 
 messages! {
-    UndoChange { 1 one change, 900 added schedule }
+    UndoChange { 1 one change, 900 maybe schedule }
     StartChange {}
     RecentChange {
         1 one kind, 2 maybe author, 3 one started, 4 one ended, 5 one is_open, 6 one remaining,
-        7 one restored, 8 one lost, 9 maybe cursor, 900 added origin, 901 added progress
+        7 one restored, 8 one lost, 9 maybe cursor, 900 maybe origin, 901 maybe progress
     }
     UndoOrigin { 1 one change, 2 one is_reversal }
     UndoProgress { 1 maybe undo, 2 one has_restored }
@@ -54,9 +54,9 @@ choices! {
     }
     UndoAction {
         1 KeepValue {},
-        2 RestorePolicy { 1 one before, 900 added after },
-        3 RestoreInstitution { 1 one before, 900 added after },
-        4 RestoreMedicine { 1 one before, 900 added after },
+        2 RestorePolicy { 1 one before, 900 maybe after },
+        3 RestoreInstitution { 1 one before, 900 maybe after },
+        4 RestoreMedicine { 1 one before, 900 maybe after },
         5 RestoreCodes { 1 one before, 2 one after },
         6 RestoreProfile { 1 one before, 2 one after },
         7 RestoreBeds { 1 one before, 2 one after },

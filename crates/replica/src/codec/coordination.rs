@@ -33,7 +33,7 @@ messages! {
     RemoveShiftNote { 1 one id }
     AssignCase { 1 one referral, 2 maybe regulator, 3 maybe expected }
     RecordCaseCall { 1 one referral, 2 one party, 3 one result, 4 maybe booking, 5 maybe urgency }
-    PutOnCall { 1 one facility, 2 one on_call, 3 added expected }
+    PutOnCall { 1 one facility, 2 one on_call, 3 maybe expected }
     StartText { 1 one referral, 2 one number, 3 one topic }
     RecordTextStatus { 1 one referral, 2 one number, 3 one status }
     IssueCrewLink { 1 one referral, 2 one unit, 3 one phone }

@@ -16,26 +16,26 @@ use ledger::operations::{
 messages! {
     Detail { 1 one field, 2 one value }
     PersonDetails {
-        1 list fields, 2 one phone_verified, 3 one last_used, 20 added phone_attestation,
-        21 added registrations
+        1 list fields, 2 one phone_verified, 3 one last_used, 20 maybe phone_attestation,
+        21 maybe registrations
     }
     FieldsStub { 1 fixed hash, 2 one present, 3 maybe key_version }
     Registrations { 1 list all }
     Registration { 1 one facility, 2 maybe copy }
     PutRegistration { 1 one person, 2 one facility, 3 maybe copy, 4 one remove, 5 one revoke_links }
     PhoneAttestation { 1 maybe institution, 2 maybe sole_witness, 3 one proves_identity }
-    CaseSummary { 1 maybe person, 2 one written_for, 3 one value, 10 added request, 11 added whole }
+    CaseSummary { 1 maybe person, 2 one written_for, 3 one value, 10 maybe request, 11 maybe whole }
     ReasonStub { 1 one written, 2 fixed hash }
-    InitialSummary { 1 one request, 2 one value, 10 added whole }
-    PutDetails { 1 one person, 2 many set, 3 many clear, 4 many add_only, 10 added age }
-    VerifyPhone { 1 one person, 2 one phone, 10 added attestation }
+    InitialSummary { 1 one request, 2 one value, 10 maybe whole }
+    PutDetails { 1 one person, 2 many set, 3 many clear, 4 many add_only, 10 maybe age }
+    VerifyPhone { 1 one person, 2 one phone, 10 maybe attestation }
     RewrapDetail { 1 one person, 2 one old, 3 one new }
-    PutSummary { 1 one case, 2 maybe value, 10 added age, 11 added whole }
-    RecordDisclosures { 1 maybe institution, 2 many disclosures, 10 added purpose }
+    PutSummary { 1 one case, 2 maybe value, 10 maybe age, 11 maybe whole }
+    RecordDisclosures { 1 maybe institution, 2 many disclosures, 10 maybe purpose }
     Disclosure { 1 one person, 2 maybe basis }
     SignInCode {
         1 one person, 2 one phone, 3 one hash, 4 one issued, 5 one guesses, 6 maybe used_by,
-        10 added changed_phone
+        10 maybe changed_phone
     }
     IssueSignInCode { 1 one person, 2 one phone, 3 one hash, 4 one budget }
     EnterSignInCode { 1 one person, 2 one hash, 3 one request }

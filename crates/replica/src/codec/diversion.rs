@@ -16,14 +16,14 @@ messages! {
     FacilityCapabilities { 1 many declared, 2 many offsets }
     DeclaredCapability { 1 one capability, 2 one is_absent, 3 many hours }
     CapabilityHours { 1 one weekday, 2 one start_minute, 3 one end_minute }
-    PathwayTable { 1 many rules, 10 added disabled }
+    PathwayTable { 1 many rules, 10 maybe disabled }
     DisabledPathways { 1 many pathways }
     PathwayRule {
         1 one pathway, 2 one primary, 3 one limit_seconds, 4 one fallback, 5 one is_approved,
-        6 added onset_limit_seconds, 7 added door_seconds
+        6 maybe onset_limit_seconds, 7 maybe door_seconds
     }
-    Treatment { 1 one tier, 2 one capabilities, 3 one limit_seconds, 4 added door_seconds }
-    PatientTraits { 1 maybe age, 2 one is_pregnant, 3 one preferred, 4 added pathway_answer }
+    Treatment { 1 one tier, 2 one capabilities, 3 one limit_seconds, 4 maybe door_seconds }
+    PatientTraits { 1 maybe age, 2 one is_pregnant, 3 one preferred, 4 maybe pathway_answer }
     ZoneOffset { 1 one since, 2 one seconds }
     Suspension { 1 one target, 2 one reason, 3 one revision, 4 one since, 5 one until }
     Suspensions { 1 many current }

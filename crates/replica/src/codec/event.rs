@@ -1,7 +1,7 @@
 //! Encodes and decodes events.
 
 use super::error::DecodeError;
-use super::field::{added, maybe, one};
+use super::field::{maybe, one};
 use super::limits::EVENTS_BYTES_MAX;
 use super::message::{Oneof, choices};
 use super::value::Format;
@@ -124,7 +124,7 @@ fn write_event(event: &Event, base: EventBaseline, out: &mut Vec<u8>) {
     maybe::put(12, &event.facility, out);
     maybe::put(13, &event.author, out);
     maybe::put(14, &event.policy, out);
-    added::put(15, &event.caller_facility, out);
+    maybe::put(15, &event.caller_facility, out);
 }
 
 fn read_event(mut input: Input<'_>, base: EventBaseline) -> Result<Event, DecodeError> {
@@ -159,7 +159,7 @@ fn read_event(mut input: Input<'_>, base: EventBaseline) -> Result<Event, Decode
         moment: Moment::from_micros(base.moment.wrapping_add(moment)),
         facility,
         author,
-        caller_facility: added::finish(office)?,
+        caller_facility: maybe::finish(office)?,
         policy,
         kind: kind.ok_or_else(|| DecodeError::missing().within("happening"))?,
     })

@@ -71,23 +71,6 @@ pub(super) mod maybe {
     }
 }
 
-/// A field added in a later version. It is encoded like an optional field.
-pub(super) mod added {
-    pub(in crate::codec) use super::one::{merge, start};
-    use super::{DecodeError, Value, maybe};
-    use ledger::model::AddedField;
-
-    #[inline]
-    pub(in crate::codec) fn put<V: Value>(number: u32, value: &AddedField<V>, out: &mut Vec<u8>) {
-        maybe::put(number, &value.0, out);
-    }
-
-    #[inline]
-    pub(in crate::codec) fn finish<V>(decoded: Option<V>) -> Result<AddedField<V>, DecodeError> {
-        Ok(AddedField(decoded))
-    }
-}
-
 /// A repeated field. Numbers are packed.
 pub(super) mod many {
     pub(in crate::codec) use super::start;

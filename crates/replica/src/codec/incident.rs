@@ -12,10 +12,10 @@ messages! {
     Incident { 1 one id, 2 one profile, 3 one coordinator, 4 maybe facility, 5 one opened }
     IncidentMember { 1 one incident, 2 one number }
     IncidentPatient {
-        1 one person, 2 one need, 3 one triage, 4 one initial_offering, 10 added deceased
+        1 one person, 2 one need, 3 one triage, 4 one initial_offering, 10 maybe deceased
     }
     AddIncidentPatients { 1 one target, 2 many patients }
-    IdentifyPatient { 1 one referral, 2 one identity, 10 added register_as, 11 added age }
+    IdentifyPatient { 1 one referral, 2 one identity, 10 maybe register_as, 11 maybe age }
     UndoIdentification { 1 one referral }
     UndoReferralDeath { 1 one referral, 2 one mistake }
 }

@@ -14,19 +14,19 @@ use prost::encoding::WireType;
 
 messages! {
     Author { 1 one principal, 2 one role }
-    CallerContext { 1 added facility, 2 added person, 3 added representative, 10 added session }
+    CallerContext { 1 maybe facility, 2 maybe person, 3 maybe representative, 10 maybe session }
     Basis { 1 one kind, 2 one reference, 3 maybe policy }
-    Institution { 1 one name, 2 added holidays, 10 added changed }
+    Institution { 1 one name, 2 maybe holidays, 10 maybe changed }
     ExpectedRevision { 1 one read }
     Holidays { 1 many days }
     Holiday { 1 one day, 2 one name, 3 one source }
     FacilityProfile {
         1 one institution, 2 one name, 3 one level, 4 one position, 5 one municipality, 6 one zone,
-        7 added telephone, 8 added address, 12 added capabilities
+        7 maybe telephone, 8 maybe address, 12 maybe capabilities
     }
     Position { 1 one latitude_e6, 2 one longitude_e6 }
     // Field numbers 1 to 9 are reserved for the variants of `ServiceKind`.
-    ServiceProfile { 1 choice kind, 12 added preparation }
+    ServiceProfile { 1 choice kind, 12 maybe preparation }
     Alias { 1 one clues, 2 one since }
     BedType { 1 one area, 2 one age, 3 one isolation, 4 one ventilator, 5 one censable }
     BedCount {

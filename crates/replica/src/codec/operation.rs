@@ -30,7 +30,7 @@ macro_rules! operation_codec {
 ledger::each_operation!(operation_codec);
 
 messages! {
-    PutInstitution { 1 one code, 2 one institution, 10 added expected }
+    PutInstitution { 1 one code, 2 one institution, 10 maybe expected }
     PutFacility { 1 one clues, 2 many aliases, 3 one profile, 4 many services }
     PutService { 1 one code, 2 one profile, 3 maybe beds, 4 one confirmed }
     CloseFacility { 1 one facility }
@@ -41,7 +41,7 @@ messages! {
     ConfirmCapacity { 1 one service, 2 one beds }
     Report {
         1 one service, 2 one sequence, 3 one incarnation, 4 one beds, 5 one available,
-        6 one accounted_through, 7 many exceptions, 8 added counted, 9 added board
+        6 one accounted_through, 7 many exceptions, 8 maybe counted, 9 maybe board
     }
     Heartbeat { 1 one facility, 2 one incarnation }
     Acknowledge { 1 one service, 2 one incarnation, 3 one number }
@@ -56,13 +56,13 @@ messages! {
     Cancel { 1 one commitment }
     CancelImported { 1 one commitment }
     CancelVisit { 1 one commitment }
-    Arrive { 1 one commitment, 10 added time }
-    Discharge { 1 one commitment, 10 added time }
+    Arrive { 1 one commitment, 10 maybe time }
+    Discharge { 1 one commitment, 10 maybe time }
     Fulfil { 1 one commitment }
     NoShow { 1 one commitment }
     Transfer {
-        1 one commitment, 2 many candidates, 3 one arrival_seconds, 10 added routes,
-        11 added options
+        1 one commitment, 2 many candidates, 3 one arrival_seconds, 10 maybe routes,
+        11 maybe options
     }
     MoveOptions { 1 one overbook, 2 one keep_arrival }
     VisitOptions { 1 one flags, 2 one overbook, 3 one reject_second_visit }
@@ -73,16 +73,16 @@ messages! {
     Exchange { 1 one one, 2 one other }
     RecordDeath { 1 one person, 2 maybe mistake }
     RegisterPerson { 1 one person, 2 one status, 3 maybe link }
-    LinkPerson { 1 one person, 2 one link, 10 added grants_sign_in }
+    LinkPerson { 1 one person, 2 one link, 10 maybe grants_sign_in }
     UnlinkPerson { 1 one person, 2 many links }
     MergePersons { 1 one duplicate, 2 one into }
     ErasePerson { 1 one person }
     FeedAffiliations { 1 one institution, 2 one sequence, 3 many lines }
     ChangeCredential { 1 one person, 2 one change }
-    GrantConsent { 1 one person, 2 one scope, 3 one channel, 4 maybe witness, 5 added evidence }
+    GrantConsent { 1 one person, 2 one scope, 3 one channel, 4 maybe witness, 5 maybe evidence }
     RevokeConsent { 1 one consent, 2 maybe bookings, 3 one channel, 4 maybe witness }
     AnswerConsentRequest {
-        1 one request, 2 one answer, 3 one channel, 4 maybe witness, 5 added evidence
+        1 one request, 2 one answer, 3 one channel, 4 maybe witness, 5 maybe evidence
     }
     DecideBooking { 1 one commitment, 2 one disposition, 3 one channel, 4 maybe witness }
     ReviewBooking { 1 one commitment }
@@ -93,7 +93,7 @@ messages! {
     PutPolicy { 1 maybe replaces, 2 one policy }
     RaiseLevel { 1 one to }
     EndLogins { 1 one author }
-    AttachEnvelope { 1 one commitment, 2 one hash, 3 one sealed, 4 added sealed_to }
+    AttachEnvelope { 1 one commitment, 2 one hash, 3 one sealed, 4 maybe sealed_to }
     PublishEnvelopeKey { 1 one facility, 2 one clues, 3 one public, 4 one fingerprint }
     ReleaseEnvelope { 1 one commitment }
     ShredEnvelope { 1 one commitment }
@@ -103,8 +103,8 @@ messages! {
     AffiliationLine { 1 one person, 2 maybe link, 3 one coverage, 4 one from, 5 one until }
     Hold {
         1 many items, 2 one terms, 3 one arrival_seconds, 4 maybe person, 6 maybe overcapacity,
-        7 maybe triage, 8 one request_consent, 9 added allow_conflict, 10 added agreed,
-        11 added summary, 12 added visit
+        7 maybe triage, 8 one request_consent, 9 maybe allow_conflict, 10 maybe agreed,
+        11 maybe summary, 12 maybe visit
     }
 }
 

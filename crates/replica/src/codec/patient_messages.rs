@@ -14,16 +14,16 @@ use ledger::operations::{
 messages! {
     PatientMessage {
         1 one sequence, 2 one topic, 3 one facts_hash, 4 one lead_hours, 5 one media,
-        10 added links_revoked
+        10 maybe links_revoked
     }
     Audience { 1 maybe revoked, 2 one media }
     CancelledVisit { 1 one service, 2 one start, 3 one retained }
     Delivery {
-        1 one message, 2 one pending, 3 one accepted, 4 one queued, 5 one updated, 20 added receipts
+        1 one message, 2 one pending, 3 one accepted, 4 one queued, 5 one updated, 20 maybe receipts
     }
-    Receipts { 1 one accepted, 2 one undelivered, 3 one delivered, 10 added faulty }
+    Receipts { 1 one accepted, 2 one undelivered, 3 one delivered, 10 maybe faulty }
     RecordReceipt { 1 one commitment, 2 one sequence, 3 one provider, 4 one status }
-    PutOptOut { 1 many remove, 2 maybe add, 10 added reply }
+    PutOptOut { 1 many remove, 2 maybe add, 10 maybe reply }
     ResultNotice {
         1 one queued, 2 one status, 3 maybe audience, 4 maybe called, 5 one awaits_receipt
     }
@@ -34,7 +34,7 @@ messages! {
     QueueMessage { 1 one commitment, 2 one message }
     RecordDelivery { 1 one commitment, 2 one sequence, 3 one medium, 4 one accepted }
     RecordCall { 1 one commitment, 2 one reached }
-    AnswerLink { 1 one commitment, 2 one confirms, 10 added reply }
+    AnswerLink { 1 one commitment, 2 one confirms, 10 maybe reply }
     ReplyKey { 1 one subject, 2 one id }
     ReplySource { 1 one key, 2 maybe written }
     HandledReply { 1 one key, 2 one written, 3 one outcome }

@@ -25,12 +25,12 @@ messages! {
     Credential { 1 one generation, 2 one until, 3 one status }
     Person { 1 one status, 2 maybe link, 3 maybe affiliation, 4 maybe credential, 5 maybe extras }
     PersonExtras {
-        1 many affiliations, 2 many links, 3 maybe merged_into, 4 many merged_from, 5 added died,
-        6 added representatives, 20 added death_effects, 30 added links_revoked,
-        31 added identification, 35 added proposal, 36 added identified, 40 added registrar,
-        41 added different_people, 42 added merge
+        1 many affiliations, 2 many links, 3 maybe merged_into, 4 many merged_from, 5 maybe died,
+        6 maybe representatives, 20 maybe death_effects, 30 maybe links_revoked,
+        31 maybe identification, 35 maybe proposal, 36 maybe identified, 40 maybe registrar,
+        41 maybe different_people, 42 maybe merge
     }
-    IdentityProposal { 1 one change, 2 one author, 3 one expires, 10 added facility }
+    IdentityProposal { 1 one change, 2 one author, 3 one expires, 10 maybe facility }
     DifferentPeople { 1 many all }
     Merge {
         1 one into, 2 one time, 3 maybe facility, 4 one status, 5 one next_commitment,
@@ -61,7 +61,7 @@ messages! {
     }
     Representatives { 1 many all }
     Representation {
-        1 one person, 2 one representative, 3 one kind, 4 one until, 10 added witnesses
+        1 one person, 2 one representative, 3 one kind, 4 one until, 10 maybe witnesses
     }
     Witnesses { 1 one recorded_by, 2 maybe confirmed_by }
     ConsentProxy { 1 one representative, 2 maybe sole_witness }
@@ -70,7 +70,7 @@ messages! {
     Scope { 1 one purposes, 2 many institutions, 3 one from, 4 one until }
     Consent {
         1 one person, 2 one scope, 3 one channel, 4 maybe witness, 5 one granted, 6 one revoked,
-        7 added attestation, 8 added dispute, 14 added proxy
+        7 maybe attestation, 8 maybe dispute, 14 maybe proxy
     }
     Attestation {
         1 one evidence, 2 one recorded_by, 3 maybe facility, 4 maybe countersigned_by, 5 one used
@@ -94,21 +94,21 @@ messages! {
         6 one answer_seconds, 7 one decide_seconds, 8 one default_disposition,
         9 one justify_seconds,
         10 one order_roles, 11 one credential_days, 12 many cohorts, 13 one journal_days,
-        14 one routing, 15 one referral, 16 added overdue_seconds, 17 added evidence,
-        18 added feeders, 19 added details_days, 30 added capabilities, 31 added pathways,
-        53 added ended_consent_days, 54 added enforce_jobs
+        14 one routing, 15 one referral, 16 maybe overdue_seconds, 17 maybe evidence,
+        18 maybe feeders, 19 maybe details_days, 30 maybe capabilities, 31 maybe pathways,
+        53 maybe ended_consent_days, 54 maybe enforce_jobs
     }
     Routing {
         1 one detour_permille, 2 many detours, 3 one town_kmh, 4 one country_kmh, 5 one highway_kmh,
         6 one night_permille, 7 one wait_permille, 8 one load_seconds, 9 one age_permille,
         10 one decline_seconds, 11 one divergence_seconds, 12 one crossing_seconds,
-        13 one newcomer_seconds, 30 added queues
+        13 one newcomer_seconds, 30 maybe queues
     }
     Detour { 1 one state, 2 one permille }
     Rule { 1 one basis, 2 one actions, 3 one purposes, 4 one from, 5 one until }
     Cohort { 1 one born_from, 2 one born_through, 3 one opens }
     Crossing { 1 one person, 2 one basis }
-    ProvidedCare { 1 one facility, 2 one provider, 3 maybe insurer, 4 one start, 10 added zone }
+    ProvidedCare { 1 one facility, 2 one provider, 3 maybe insurer, 4 one start, 10 maybe zone }
     Envelope { 1 one hash, 2 one sealed, 3 one attached, 4 one releases }
 }
 

@@ -219,7 +219,7 @@ messages! {
         11 one request_floor_millis, 12 one stream_floor_millis, 13 one digest,
         14 one next_consent, 15 one next_order, 16 one next_consent_request,
         17 one next_justification, 18 one next_referral, 19 many restorations,
-        20 added consent_sweep
+        20 maybe consent_sweep
     }
     Restoration { 1 one incarnation, 2 one last, 3 one first, 4 one commitment, 5 one referral }
     Journal { 5 one events, 6 one head }
@@ -227,33 +227,33 @@ messages! {
     StreamReceipt { 1 one sequence, 2 one receipt }
     Facility {
         1 one clues, 2 one profile, 3 one status, 4 many aliases, 5 many services,
-        6 added envelope_keys, 10 added suspensions, 30 added emergency_rate, 31 added edited,
-        40 added on_call, 41 added regulation
+        6 maybe envelope_keys, 10 maybe suspensions, 30 maybe emergency_rate, 31 maybe edited,
+        40 maybe on_call, 41 maybe regulation
     }
     FacilityService { 1 one code, 2 one service }
     EnvelopeKeys { 1 many keys }
     EnvelopeKey { 1 one clues, 2 one public, 3 one fingerprint, 4 one since }
     Service {
         1 one facility, 2 one code, 3 one profile, 4 one status, 5 maybe ward, 6 one intake,
-        7 one unreliability, 8 added timetable, 9 added waiting, 10 added attendance,
-        20 added intake_changed; agendas
+        7 one unreliability, 8 maybe timetable, 9 maybe waiting, 10 maybe attendance,
+        20 maybe intake_changed; agendas
     }
-    Intake { 1 one sex, 2 one reserved, 3 one accepts, 10 added order_required }
+    Intake { 1 one sex, 2 one reserved, 3 one accepts, 10 maybe order_required }
     Unreliability { 1 one count, 2 one since }
     Ward {
         1 one registered, 2 maybe report, 3 maybe claim, 4 one last_heard, 5 one returned,
-        6 many awaiting_return, 7 one last_number, 10 added placed_through,
-        11 added contradicted, 12 added counted, 13 added board, 14 added stated,
-        15 added dated_ahead; live, unaccounted
+        6 many awaiting_return, 7 one last_number, 10 maybe placed_through,
+        11 maybe contradicted, 12 maybe counted, 13 maybe board, 14 maybe stated,
+        15 maybe dated_ahead; live, unaccounted
     }
     WardReport {
         1 one sequence, 2 one beds, 3 one available, 4 one accounted_through, 5 many exceptions,
-        6 added reported_through
+        6 maybe reported_through
     }
     ExcessClaim { 1 one beds, 2 one sequence, 3 one at }
     Agenda {
-        1 one service, 2 one facility, 3 one shape, 4 many blocked, 5 added dropped,
-        6 added closed, 7 added sessions, 8 added served, 9 added evicted_weeks, 10 added staffing;
+        1 one service, 2 one facility, 3 one shape, 4 many blocked, 5 maybe dropped,
+        6 maybe closed, 7 maybe sessions, 8 maybe served, 9 maybe evicted_weeks, 10 maybe staffing;
         taken, suspended
     }
     Commitment {
@@ -263,12 +263,12 @@ messages! {
     }
     CommitmentExtras {
         1 maybe basis, 2 maybe overcapacity, 3 maybe dispute, 4 maybe transferred_from,
-        5 maybe decision_deadline, 6 maybe referral, 7 added referrals_closed_at, 10 added arrived,
-        60 added insurer,
-        11 added attendance_confirmed_at,
-        12 added modality, 13 added series, 14 added successor, 150 added delivery,
-        151 added called, 152 added cancelled_visit, 20 added sender, 21 added agreed,
-        153 added restored, 22 added corrected_age, 23 added visit, 24 added consultation
+        5 maybe decision_deadline, 6 maybe referral, 7 maybe referrals_closed_at, 10 maybe arrived,
+        60 maybe insurer,
+        11 maybe attendance_confirmed_at,
+        12 maybe modality, 13 maybe series, 14 maybe successor, 150 maybe delivery,
+        151 maybe called, 152 maybe cancelled_visit, 20 maybe sender, 21 maybe agreed,
+        153 maybe restored, 22 maybe corrected_age, 23 maybe visit, 24 maybe consultation
     }
 }
 

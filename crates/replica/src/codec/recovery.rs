@@ -12,7 +12,7 @@ messages! {
     RecoveryItem {
         1 one subject, 2 maybe reason, 3 one dismissed, 4 maybe facility, 5 maybe service,
         6 maybe start, 7 maybe practitioner, 8 maybe person, 9 maybe booking, 10 one until,
-        920 added changes
+        920 maybe changes
     }
     DroppedChanges {
         1 one topic, 2 maybe author, 3 one count, 4 one first, 5 one last, 950 many edits,

@@ -20,24 +20,24 @@ use ledger::operations::{
 use prost::encoding::WireType;
 
 messages! {
-    SetIntake { 1 one service, 2 one intake, 10 added expected }
+    SetIntake { 1 one service, 2 one intake, 10 maybe expected }
     SetEmergencyRate { 1 one facility, 2 one rate }
-    QueueRule { 1 one default_rate, 10 added approved, 11 added disabled }
+    QueueRule { 1 one default_rate, 10 maybe approved, 11 maybe disabled }
     RequestReferral {
         1 maybe origin, 2 maybe person, 3 one need, 4 maybe triage, 5 maybe suggested,
-        6 added known_at, 7 one initial_offering, 20 added summary, 21 added allow_conflict
+        6 maybe known_at, 7 one initial_offering, 20 maybe summary, 21 maybe allow_conflict
     }
     TriageReferral { 1 one referral, 2 maybe triage, 3 maybe suggested, 4 one initial_offering }
     Offering {
         3 one mode, 4 many candidates, 5 one seconds, 6 one arrival_seconds, 7 one widened,
-        8 maybe overcapacity, 9 one decision, 30 added rerank_within, 31 added deadlines
+        8 maybe overcapacity, 9 one decision, 30 maybe rerank_within, 31 maybe deadlines
     }
     AnswerDeadlines { 1 many by_candidate }
     MakeOffers { 1 one referral, 2 one round, 3 inline offering }
     AnswerOffer { 1 one referral, 2 one offer, 3 one answer }
     AdvanceReferral { 1 one referral, 2 one progress }
     RedirectReferral { 1 one referral, 2 one ward, 3 one initial_offering }
-    SetPathway { 1 one referral, 2 maybe onset, 3 maybe pathway, 4 added decline }
+    SetPathway { 1 one referral, 2 maybe onset, 3 maybe pathway, 4 maybe decline }
     AcknowledgeReferral { 1 one referral, 2 one ward, 3 maybe urgency, 4 one by_telephone }
     Acknowledgement { 1 one requested, 2 one due, 3 one overdue, 4 maybe receipt }
     WardReceipt { 1 one author, 2 one recorded, 3 one by_telephone }
@@ -48,42 +48,42 @@ messages! {
     ReopenReferral { 1 one referral }
     ReturnReferral { 1 one referral, 2 one method }
     Need {
-        1 one kind, 2 maybe near, 3 one level, 4 one sex, 5 added capabilities, 6 added pathway,
-        7 added onset, 8 added traits
+        1 one kind, 2 maybe near, 3 one level, 4 one sex, 5 maybe capabilities, 6 maybe pathway,
+        7 maybe onset, 8 maybe traits
     }
     Suggestion { 1 one triage, 2 one rules, 3 one reasons }
     Decision {
         1 one revision, 2 one moment, 3 maybe policy, 4 many rows, 5 many excluded, 6 one emergency,
-        7 added radius_seconds, 12 added treatment, 13 added excluded_wards
+        7 maybe radius_seconds, 12 maybe treatment, 13 maybe excluded_wards
     }
     RankedCandidate {
         1 one service, 2 one metres, 3 one travel_seconds, 4 one wait_seconds, 5 one load_permille,
         6 one report_age_seconds, 7 one unreliability, 8 one divergence, 9 one crossing,
         10 one patient_known,
-        11 one cost, 15 added travel_measured, 16 added offline_seconds
+        11 one cost, 15 maybe travel_measured, 16 maybe offline_seconds
     }
     Excluded { 1 one reason, 2 one count }
     ExcludedWards { 1 many nearest }
     ExcludedWard { 1 one service, 2 one reason }
     Offer {
         1 one number, 2 one service, 3 one place, 4 one kind, 5 one deadline,
-        6 one arrival_seconds, 7 one answer, 8 added basis
+        6 one arrival_seconds, 7 one answer, 8 maybe basis
     }
     Referral {
         1 maybe origin, 2 maybe person, 3 one need, 4 maybe triage, 5 maybe suggested,
         6 one author, 7 one requested, 8 one round, 9 one stage, 10 one since, 11 one deadline,
         12 one expected_arrival, 13 one announced_arrival, 14 maybe escalated, 15 maybe commitment,
         16 many offers,
-        17 one last_offer, 18 many skipped_services, 19 maybe decision, 20 added known_at,
-        21 added triaged_by, 22 added lost_ward, 23 added before_close, 30 added acknowledgement,
-        40 added member, 55 added notes, 70 added watch, 80 added unconfirmed_emergency,
-        90 added coordination, 130 added additional
+        17 one last_offer, 18 many skipped_services, 19 maybe decision, 20 maybe known_at,
+        21 maybe triaged_by, 22 maybe lost_ward, 23 maybe before_close, 30 maybe acknowledgement,
+        40 maybe member, 55 maybe notes, 70 maybe watch, 80 maybe unconfirmed_emergency,
+        90 maybe coordination, 130 maybe additional
     }
     DestinationWatch { 1 one declared, 2 one was_suitable, 3 one was_in_time, 4 maybe next_review }
     ReferralTimes {
         1 one within, 2 many institutions, 3 one answer, 4 one invitations, 5 one triage_seconds,
-        6 one return_seconds, 7 one expire_seconds, 8 added search_radius, 9 added overcapacity,
-        10 added routine_working_days
+        6 one return_seconds, 7 one expire_seconds, 8 maybe search_radius, 9 maybe overcapacity,
+        10 maybe routine_working_days
     }
     Overcapacity { 1 one extra_travel_seconds, 2 one reason, 3 one beds }
     Levels { 1 one red, 2 one orange, 3 one yellow, 4 one green, 5 one blue }
@@ -121,7 +121,7 @@ choices! {
         6 Accepted { 1 one offer, 2 one service, 3 one commitment, 4 maybe basis },
         7 Refused { 1 one offer, 2 one service, 3 one reason, 4 one contradicts_report },
         8 OfferEnded { 1 one offer, 2 one service, 3 one answer, 4 one contradicts_report },
-        9 Advanced { 1 one stage, 2 one commitment, 3 one announced, 10 added arrived },
+        9 Advanced { 1 one stage, 2 one commitment, 3 one announced, 10 maybe arrived },
         10 Escalated { 1 one stage },
         11 Reopened { 1 one commitment, 2 one ending },
         12 ReturnOwed { 1 one origin, 2 one due },

@@ -15,11 +15,11 @@ use ledger::operations::{
 };
 
 messages! {
-    DisplayName { 1 one text, 2 one room, 10 added practitioner }
+    DisplayName { 1 one text, 2 one room, 10 maybe practitioner }
     FindingId { 1 one day, 2 one login, 3 one rule }
     PutDisplayName { 1 one member, 2 maybe name, 3 one keep_existing }
     AddService { 1 one facility, 2 one service }
-    EditFacility { 1 one facility, 2 one edit, 3 added expected }
+    EditFacility { 1 one facility, 2 one edit, 3 maybe expected }
     FacilityEdit {
         1 maybe telephone, 2 maybe address, 3 maybe capabilities, 4 one follow_catalogue
     }
@@ -27,11 +27,11 @@ messages! {
     SetBeds { 1 one service, 2 one beds, 3 maybe expected }
     StatedBeds { 1 one beds, 2 one approved }
     ReviewFinding { 1 one finding, 2 one note, 3 one reopen }
-    AccountProfile { 1 one username, 2 one role, 3 one facility, 4 one manager, 10 added job }
+    AccountProfile { 1 one username, 2 one role, 3 one facility, 4 one manager, 10 maybe job }
     Account {
         1 one profile, 2 many inviters, 3 one invitation, 4 one invitation_expires, 5 maybe secrets,
         6 one sessions_ended, 7 one revoked, 8 one last_step, 9 one last_sign_in, 10 one failures,
-        11 one locked_until, 12 added permissions, 13 added taken
+        11 one locked_until, 12 maybe permissions, 13 maybe taken
     }
     InviteAccount { 1 one account, 2 one profile, 3 one name }
     ReinviteAccount { 1 one username, 2 maybe role, 3 maybe manager }

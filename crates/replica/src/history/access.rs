@@ -47,7 +47,7 @@ impl Access {
             EventKind::Granted { basis: Some(basis), .. } => (AccessKind::Booking, Some(*basis)),
             EventKind::Denied { .. } => (AccessKind::Rejected, None),
             EventKind::ConsentGranted { evidence, .. }
-                if evidence.0 == Some(Evidence::StaffStatement) =>
+                if *evidence == Some(Evidence::StaffStatement) =>
             {
                 (AccessKind::StaffStatement, None)
             }

@@ -9,8 +9,8 @@ use super::{
 use crate::codec::encode_events;
 use crate::fixture::SyntheticCountry;
 use ledger::model::{
-    AddedField, AgeGroup, Author, BedArea, CommitmentId, FacilityId, Level, Moment, Need, NeedKind,
-    PersonId, PersonStatus, Position, ReferralId, Revision, Role, Sex, Triage,
+    AgeGroup, Author, BedArea, CommitmentId, FacilityId, Level, Moment, Need, NeedKind, PersonId,
+    PersonStatus, Position, ReferralId, Revision, Role, Sex, Triage,
 };
 use ledger::operations::{
     CloseReferral, EarlyCloseReason, InitialOffering, MergePersons, RegisterPerson,
@@ -94,10 +94,10 @@ impl World {
             near,
             level: Level::NotApplicable,
             sex: Sex::Any,
-            capabilities: AddedField(None),
-            pathway: AddedField(None),
-            onset: AddedField(None),
-            traits: AddedField(None),
+            capabilities: None,
+            pathway: None,
+            onset: None,
+            traits: None,
         };
         let desk = Author { principal: 5, role: Role::Desk };
         let first = self.country.ledger.meta().next_referral;
@@ -108,10 +108,10 @@ impl World {
             need,
             triage: None,
             suggested: None,
-            known_at: AddedField(None),
+            known_at: None,
             initial_offering: InitialOffering::default(),
-            summary: AddedField(None),
-            allow_conflict: AddedField(None),
+            summary: None,
+            allow_conflict: None,
         };
         let referral = ids[0];
         let triage = Some(Triage::Green);

@@ -49,7 +49,6 @@ impl AuditTrailKey {
             event.facility.map(Self::Facility),
             event
                 .caller_facility
-                .0
                 .filter(|office| Some(*office) != event.facility)
                 .map(Self::Facility),
             matches!(event.kind, EventKind::ConsentRevoked { .. }).then_some(Self::Withdrawals),

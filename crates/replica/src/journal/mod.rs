@@ -193,7 +193,7 @@ impl Worker for JournalWriter {
 mod tests {
     use super::*;
     use ledger::EventKind;
-    use ledger::model::{AddedField, CommitmentId, Moment, Revision};
+    use ledger::model::{CommitmentId, Moment, Revision};
 
     #[test]
     fn large_entry_is_split_between_revisions() {
@@ -202,7 +202,7 @@ mod tests {
             moment: Moment::from_seconds(1),
             facility: None,
             author: None,
-            caller_facility: AddedField(None),
+            caller_facility: None,
             policy: None,
             kind: EventKind::Overdue { commitment: CommitmentId(at) },
         };

@@ -84,7 +84,7 @@ impl Recovery {
         self.report.open_items = open.len() as u64;
         self.report.reapplied = repeated.withdrawals;
         self.report.bookings = repeated.bookings;
-        let about_changes = open.into_iter().filter(|item| item.changes.0.is_some());
+        let about_changes = open.into_iter().filter(|item| item.changes.is_some());
         self.report.dropped_items = about_changes.cloned().collect();
         self.report.dropped = repeated.dropped;
 

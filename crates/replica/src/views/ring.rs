@@ -146,7 +146,7 @@ impl EventRing {
 mod tests {
     use super::*;
     use ledger::EventKind;
-    use ledger::model::{AddedField, CommitmentId};
+    use ledger::model::CommitmentId;
 
     /// Adds an entry that has `count` events at `revision`, and returns them.
     fn push(ring: &EventRing, revision: u64, count: u64) -> Vec<Event> {
@@ -156,7 +156,7 @@ mod tests {
             moment,
             facility: None,
             author: None,
-            caller_facility: AddedField(None),
+            caller_facility: None,
             policy: None,
             kind: EventKind::Overdue { commitment: CommitmentId(id) },
         };

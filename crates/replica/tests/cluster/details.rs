@@ -2,9 +2,8 @@
 
 use crate::world::{World, pause, propose};
 use ledger::model::{
-    AddedField, AgeGroup, Author, BedArea, Case, Detail, DetailField, Encrypted, FeatureLevel,
-    InitialSummary, Level, Need, NeedKind, PersonId, PersonStatus, Policy, Position, ReferralId,
-    Role, Sealed, Sex,
+    AgeGroup, Author, BedArea, Case, Detail, DetailField, Encrypted, FeatureLevel, InitialSummary,
+    Level, Need, NeedKind, PersonId, PersonStatus, Policy, Position, ReferralId, Role, Sealed, Sex,
 };
 use ledger::operations::{
     ErasePerson, InitialOffering, PutDetails, PutPolicy, RaiseLevel, RegisterPerson,
@@ -38,7 +37,7 @@ fn put(number: u32, version: u32) -> Operation {
         set: vec![Detail { field: DetailField::FullName, value: name(number, version) }],
         clear: Vec::new(),
         add_only: Vec::new(),
-        age: AddedField(None),
+        age: None,
     })
 }
 
@@ -65,7 +64,7 @@ async fn checkpoint_all(world: &World) {
 /// Returns a cluster whose checkpoints hold everyone's first name.
 async fn cluster(nodes: u64, level: FeatureLevel) -> World {
     let world = World::new(nodes).await;
-    let policy = Policy { details_days: AddedField(Some(400)), ..crate::retention::policy(0) };
+    let policy = Policy { details_days: Some(400), ..crate::retention::policy(0) };
     let register = |number| {
         let status = PersonStatus::Unidentified;
         Operation::RegisterPerson(RegisterPerson { person: person(number), status, link: None })
@@ -310,13 +309,13 @@ async fn refer(world: &World, people: std::ops::Range<u32>) {
         near: Some(Position { latitude_e6: 17_000_000, longitude_e6: -96_000_000 }),
         level: Level::NotApplicable,
         sex: Sex::Any,
-        capabilities: AddedField(None),
-        pathway: AddedField(None),
-        onset: AddedField(None),
-        traits: AddedField(None),
+        capabilities: None,
+        pathway: None,
+        onset: None,
+        traits: None,
     };
     let request = |number: u32| {
-        let whole = AddedField(Some(reason(number)));
+        let whole = Some(reason(number));
         let summary = InitialSummary { request: number.into(), value: name(number, 0), whole };
         Operation::RequestReferral(RequestReferral {
             origin: None,
@@ -324,10 +323,10 @@ async fn refer(world: &World, people: std::ops::Range<u32>) {
             need,
             triage: None,
             suggested: None,
-            known_at: AddedField(None),
+            known_at: None,
             initial_offering: InitialOffering(None),
-            summary: AddedField(Some(Arc::new(summary))),
-            allow_conflict: AddedField(None),
+            summary: Some(Arc::new(summary)),
+            allow_conflict: None,
         })
     };
     apply(world, people.map(request)).await;
@@ -335,7 +334,7 @@ async fn refer(world: &World, people: std::ops::Range<u32>) {
 
 fn read_reason(view: &View, number: u32) -> Option<Sealed> {
     let case = Case::OfReferral { referral: ReferralId(number.into()) };
-    Some(view.long_reason(view.case_summary(case)?.whole.0?))
+    Some(view.long_reason(view.case_summary(case)?.whole?))
 }
 
 #[tokio::test(start_paused = true)]

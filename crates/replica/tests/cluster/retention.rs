@@ -3,8 +3,8 @@
 
 use crate::world::{World, deadline_in, member, pause, propose};
 use ledger::model::{
-    AddedField, Author, Disposition, JournalDays, Moment, Policy, PolicyVersion, ReferralTimes,
-    Revision, Role, Roles, Routing, Text, Triage,
+    Author, Disposition, JournalDays, Moment, Policy, PolicyVersion, ReferralTimes, Revision, Role,
+    Roles, Routing, Text, Triage,
 };
 use ledger::operations::PutPolicy;
 use ledger::{Command, Operation, Outcome};
@@ -36,14 +36,14 @@ pub fn policy(days: u16) -> Policy {
         credential_days: 1,
         cohorts: Vec::new(),
         journal_days: JournalDays(days),
-        capabilities: AddedField(None),
-        pathways: AddedField(None),
-        ended_consent_days: AddedField(None),
-        enforce_jobs: AddedField(None),
-        overdue_seconds: AddedField(None),
-        evidence: AddedField(None),
-        feeders: AddedField(None),
-        details_days: AddedField(None),
+        capabilities: None,
+        pathways: None,
+        ended_consent_days: None,
+        enforce_jobs: None,
+        overdue_seconds: None,
+        evidence: None,
+        feeders: None,
+        details_days: None,
         routing: Routing::standard(),
         referral: ReferralTimes::standard().into(),
     }

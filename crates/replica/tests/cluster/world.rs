@@ -384,7 +384,7 @@ pub fn command(request: RequestId, number: u64) -> Command {
     let operation = Operation::PutInstitution(PutInstitution {
         code,
         institution: Institution::with_name(name),
-        expected: ledger::model::AddedField(None),
+        expected: None,
     });
     Command { request, ..Command::without_request_id(operation) }
 }

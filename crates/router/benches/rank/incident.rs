@@ -2,9 +2,9 @@
 
 use super::{Random, bed, query, thread_time};
 use ledger::model::{
-    Actions, AddedField, Author, BasisKind, BedArea, CallerContext, Disposition, IncidentProfile,
-    JournalDays, JustificationReason, Moment, PersonId, Policy, Position, Purposes, QueueRule,
-    ReferralTimes, Role, Roles, Routing, Rule, Text, Triage,
+    Actions, Author, BasisKind, BedArea, CallerContext, Disposition, IncidentProfile, JournalDays,
+    JustificationReason, Moment, PersonId, Policy, Position, Purposes, QueueRule, ReferralTimes,
+    Role, Roles, Routing, Rule, Text, Triage,
 };
 use ledger::operations::{
     AddIncidentPatients, IncidentPatient, IncidentTarget, InitialOffering, PutPolicy,
@@ -43,7 +43,7 @@ fn place(index: &ServiceIndex, mut ledger: Ledger, site: Position) -> Duration {
         need: query(bed(BedArea::Emergency), site).need,
         triage: Triage::Red,
         initial_offering: InitialOffering::default(),
-        deceased: AddedField(None),
+        deceased: None,
     });
     let mut operation = AddIncidentPatients { target, patients: patients.collect() };
     let before = thread_time();
@@ -63,7 +63,7 @@ fn apply(ledger: &mut Ledger, operation: Operation) {
 }
 
 fn policy() -> Policy {
-    let queues = AddedField(Some(QueueRule::new(4)));
+    let queues = Some(QueueRule::new(4));
     Policy {
         source: Text::new("a benchmark").expect("short"),
         rules: vec![Rule {
@@ -83,14 +83,14 @@ fn policy() -> Policy {
         order_roles: Roles(16),
         credential_days: 3_652,
         journal_days: JournalDays(0),
-        capabilities: AddedField(None),
-        pathways: AddedField(None),
-        ended_consent_days: AddedField(None),
-        enforce_jobs: AddedField(None),
-        overdue_seconds: AddedField(None),
-        evidence: AddedField(None),
-        feeders: AddedField(None),
-        details_days: AddedField(None),
+        capabilities: None,
+        pathways: None,
+        ended_consent_days: None,
+        enforce_jobs: None,
+        overdue_seconds: None,
+        evidence: None,
+        feeders: None,
+        details_days: None,
         cohorts: Vec::new(),
         routing: Routing { queues, ..Routing::standard() },
         referral: ReferralTimes::standard().into(),

@@ -9,9 +9,9 @@
 mod incident;
 
 use ledger::model::{
-    AddedField, AgeGroup, AgendaId, AgendaShape, Author, BedArea, BedCount, BedType, FeatureLevel,
-    Horizon, Institution, InstitutionCode, Level, Moment, Need, NeedKind, Place, Position, Role,
-    ServiceId, ServiceKind, Sex, SlotId, Specialty, Text, Timetable,
+    AgeGroup, AgendaId, AgendaShape, Author, BedArea, BedCount, BedType, FeatureLevel, Horizon,
+    Institution, InstitutionCode, Level, Moment, Need, NeedKind, Place, Position, Role, ServiceId,
+    ServiceKind, Sex, SlotId, Specialty, Text, Timetable,
 };
 use ledger::operations::{
     Cancel, Hold, HoldItem, HoldOrBook, PutFacility, PutInstitution, PutSchedule, PutService,
@@ -152,10 +152,10 @@ fn query(kind: NeedKind, near: Position) -> Query {
         near: Some(near),
         level: Level::Second,
         sex: Sex::Any,
-        capabilities: AddedField(None),
-        pathway: AddedField(None),
-        onset: AddedField(None),
-        traits: AddedField(None),
+        capabilities: None,
+        pathway: None,
+        onset: None,
+        traits: None,
     };
     Query { count_exclusions: false, ..Query::new(need, CANDIDATES_PER_SEARCH) }
 }
@@ -189,7 +189,7 @@ impl SyntheticCountry {
             country.apply(vec![Operation::PutInstitution(PutInstitution {
                 code,
                 institution,
-                expected: AddedField(None),
+                expected: None,
             })]);
         }
         for number in 0..facilities {
@@ -230,7 +230,7 @@ impl SyntheticCountry {
             service,
             timetable,
             shapes,
-            sessions: AddedField(None),
+            sessions: None,
             allow_stranding: false,
         };
         self.apply(vec![Operation::PutFacility(put), Operation::PutSchedule(schedule)]);
@@ -280,8 +280,8 @@ impl SyntheticCountry {
             available,
             accounted_through: 0,
             exceptions: Vec::new(),
-            counted: AddedField(None),
-            board: AddedField(None),
+            counted: None,
+            board: None,
         })
     }
 
@@ -340,11 +340,11 @@ fn book(place: Place) -> Hold {
         person: None,
         triage: None,
         request_consent: false,
-        allow_conflict: AddedField(None),
+        allow_conflict: None,
         overcapacity: None,
-        agreed: AddedField(None),
-        visit: AddedField(None),
-        summary: AddedField(None),
+        agreed: None,
+        visit: None,
+        summary: None,
     }
 }
 

@@ -66,7 +66,7 @@ impl Cost {
         let travel = inputs.travel_seconds;
         let offline = inputs.offline_seconds;
         if emergency {
-            let waits = inputs.is_bed || routing.queues.0.is_some();
+            let waits = inputs.is_bed || routing.queues.is_some();
             let wait = if waits { inputs.wait_seconds } else { 0 };
             return Self { travel, wait, offline, ..Self::default() };
         }

@@ -460,7 +460,7 @@ const fn wastes_isolation(service: ServiceKind, need: NeedKind) -> bool {
 fn count_discrepancies(ward: &Ward) -> u32 {
     let Registered::Confirmed(beds) = ward.registered else { return 0 };
     let claimed = ward.claim.map_or(0, |claim| claim.beds.saturating_sub(beds));
-    let contradicted = ward.contradicted.0.unwrap_or(0);
+    let contradicted = ward.contradicted.unwrap_or(0);
     claimed.saturating_add(ward.overcommitted_beds()).saturating_add(contradicted)
 }
 

@@ -157,7 +157,7 @@ impl Query {
         if !self.is_emergency(view) || !matches!(self.need.kind, NeedKind::Bed { .. }) {
             return None;
         }
-        view.policy()?.1.referral.overcapacity.0.as_ref()
+        view.policy()?.1.referral.overcapacity.as_ref()
     }
 
     /// Returns whether the query limits distance or travel time.

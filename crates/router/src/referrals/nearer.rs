@@ -70,7 +70,7 @@ pub(crate) fn retain_nearer_candidates(
         let (service, record) = view.service_of(commitment.place)?;
         // The referral's own hold only has to match the treatment that is now available.
         let need = if own_bed == Some(bed) {
-            referral.need.for_treatment(offering.decision.treatment.0)
+            referral.need.for_treatment(offering.decision.treatment)
         } else {
             referral.need
         };
@@ -102,7 +102,7 @@ pub(crate) fn retain_nearer_candidates(
     // Send the patient to a full ward instead of their current bed only if that saves more travel
     // time than the policy's `extra_travel_seconds`. The same margin applies whenever a full ward
     // competes with a free bed.
-    let policy = referral_times(view).and_then(|times| times.overcapacity.0.as_ref());
+    let policy = referral_times(view).and_then(|times| times.overcapacity.as_ref());
     let margin = match policy {
         Some(policy) if offering.overcapacity.is_some() => policy.extra_travel_seconds,
         _ => 0,
@@ -112,7 +112,7 @@ pub(crate) fn retain_nearer_candidates(
     // The patient's bed gives the needed care, which an emergency ward that is nearer may not.
     let gives_care = found.ranked.first().is_some_and(|it| it.assessment.gives_care());
     let is_improvement = |row: &&RankedCandidate| {
-        let offline = row.offline_seconds.0.unwrap_or(0);
+        let offline = row.offline_seconds.unwrap_or(0);
         let seconds = row.travel_seconds.saturating_add(row.wait_seconds).saturating_add(offline);
         match usable_bed.and_then(|bed| compare_care(index, view, referral, row, bed, now)) {
             Some(Ordering::Less) => false,
@@ -141,7 +141,7 @@ fn compare_care(
     let own_travel = travel_seconds(index, view, need, own_ward, now)?;
     let care = |ward, travel: u32| {
         let seconds =
-            now.seconds_since(need.onset.0.unwrap_or(referral.requested)) + u64::from(travel);
+            now.seconds_since(need.onset.unwrap_or(referral.requested)) + u64::from(travel);
         let meets_pathway = treatment_at(view, need, ward, travel, now).is_some_and(|it| {
             it.tier == TreatmentTier::Primary && seconds <= u64::from(it.arrival_limit_seconds())
         });

@@ -15,8 +15,8 @@ use crate::referrals::search::{
 use ledger::View;
 use ledger::limits::{DECISION_CANDIDATES_MAX, OFFER_CANDIDATES_MAX};
 use ledger::model::{
-    AddedField, Author, BedAlert, Moment, Place, RankedCandidate, Referral, ServiceId, Stage,
-    Treatment, TreatmentTier, WardFit,
+    Author, BedAlert, Moment, Place, RankedCandidate, Referral, ServiceId, Stage, Treatment,
+    TreatmentTier, WardFit,
 };
 use ledger::operations::{InitialOffering, OfferMode, Offering, RequestReferral, Routes};
 use std::collections::BTreeSet;
@@ -63,7 +63,7 @@ pub fn plan_preferred_ward(
     }
 
     let mut offering = chosen_offering(index, view, &query, ward, accepts_overcapacity, now);
-    let tier = |offering: &Offering| offering.decision.treatment.0.map(|it| it.tier);
+    let tier = |offering: &Offering| offering.decision.treatment.map(|it| it.tier);
     if let Some(chosen) = tier(&offering)
         && chosen > expected
         && usual.0.as_ref().and_then(tier).is_some_and(|other| other < chosen)
@@ -319,7 +319,7 @@ fn chosen_offering(
     let overcapacity = query.overcapacity(view).filter(|_| accepts_overcapacity);
 
     let mut decision = build_decision(index, view, query, &ranking, now);
-    decision.treatment = AddedField(treatment_at(view, &query.need, ward, travel, now));
+    decision.treatment = treatment_at(view, &query.need, ward, travel, now);
     if let Some(row) = evaluate_chosen(index, view, query, ward, now) {
         decision.add_chosen(row);
     }
@@ -331,8 +331,8 @@ fn chosen_offering(
         widened: false,
         overcapacity: overcapacity.map(|policy| policy.reason.clone()),
         decision: Arc::new(decision),
-        rerank_within: AddedField(None),
-        deadlines: AddedField(None),
+        rerank_within: None,
+        deadlines: None,
     }
 }
 

@@ -47,7 +47,7 @@ impl<'a> Preview<'a> {
         let mut offers = plan(self.index, self.view(), id, self.now)?;
         let yields = self.base.referral(id).is_some_and(|it| self.base.yields_to_emergencies(it));
         let has_place = !offers.offering.candidates.is_empty();
-        if offers.offering.rerank_within.0.is_some() || yields && has_place {
+        if offers.offering.rerank_within.is_some() || yields && has_place {
             self.apply(Command::without_request_id(Operation::MakeOffers(offers.clone())));
         }
         self.cite_base_revision(&mut offers.offering);

@@ -14,9 +14,8 @@ use crate::referrals::search_radius::SearchBoundary;
 use crate::referrals::yielding::limit_query;
 use ledger::limits::{ARRIVAL_SECONDS_DEFAULT, DECISION_CANDIDATES_MAX};
 use ledger::model::{
-    AddedField, Decision, Excluded, ExcludedWard, ExcludedWards, FacilityId, Feature, Moment,
-    Offer, OfferAnswer, Place, RankedCandidate, Referral, ReferralTimes, ServiceId, Stage, Status,
-    Triage,
+    Decision, Excluded, ExcludedWard, ExcludedWards, FacilityId, Feature, Moment, Offer,
+    OfferAnswer, Place, RankedCandidate, Referral, ReferralTimes, ServiceId, Stage, Status, Triage,
 };
 use ledger::operations::{OfferMode, Offering};
 use ledger::{Requester, View};
@@ -129,8 +128,8 @@ pub(super) fn search_with(
         widened,
         overcapacity,
         decision: Arc::new(build_decision(index, view, &query, &ranking, now)),
-        rerank_within: AddedField(reranks.then_some(u32::MAX)),
-        deadlines: AddedField(None),
+        rerank_within: reranks.then_some(u32::MAX),
+        deadlines: None,
     };
     Some(Found { offering, ranked })
 }
@@ -175,10 +174,10 @@ fn search_radius(
     let travels =
         query.need.near.is_some() && !query.is_teleconsultation() && !view.is_emergency(triage);
     // A pathway's time limit replaces the radius.
-    if !travels || query.need.pathway.0.is_some() {
+    if !travels || query.need.pathway.is_some() {
         return None;
     }
-    let reach = referral_times(view).and_then(|referral_times| referral_times.search_radius.0)?;
+    let reach = referral_times(view).and_then(|referral_times| referral_times.search_radius)?;
     SearchBoundary::new(&reach, referral, triage, now)
 }
 
@@ -297,7 +296,7 @@ fn has_recent_empty_result(
 ) -> bool {
     let repeated = EMPTY_RESULT_INTERVAL_SECONDS.max(answer_seconds);
     referral.decision.as_ref().is_some_and(|decision| {
-        let searched = decision.radius_seconds.0;
+        let searched = decision.radius_seconds;
         decision.rows.is_empty()
             && now.seconds_since(decision.moment) < repeated
             && searched.is_none_or(|searched| (1..=searched).contains(&travel_seconds))
@@ -336,9 +335,9 @@ pub(crate) fn build_decision(
         excluded: excluded
             .map(|(exclusion, count)| Excluded { reason: exclusion as u16, count })
             .collect(),
-        radius_seconds: AddedField((travel_seconds > 0).then_some(travel_seconds)),
-        treatment: AddedField(ranking.candidates.first().and_then(|it| it.assessment.treatment)),
-        excluded_wards: AddedField((!nearest.is_empty()).then_some(ExcludedWards { nearest })),
+        radius_seconds: (travel_seconds > 0).then_some(travel_seconds),
+        treatment: ranking.candidates.first().and_then(|it| it.assessment.treatment),
+        excluded_wards: (!nearest.is_empty()).then_some(ExcludedWards { nearest }),
     }
 }
 
@@ -361,8 +360,8 @@ pub(crate) fn to_ranked_candidate(view: &View, candidate: &Candidate) -> RankedC
         service: candidate.service,
         metres,
         travel_seconds,
-        travel_measured: AddedField(is_measured.then_some(true)),
-        offline_seconds: AddedField((offline_seconds > 0).then_some(offline_seconds)),
+        travel_measured: is_measured.then_some(true),
+        offline_seconds: (offline_seconds > 0).then_some(offline_seconds),
         wait_seconds,
         load_permille,
         report_age_seconds,

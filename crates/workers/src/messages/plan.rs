@@ -6,9 +6,7 @@ use crate::limits::{
     CONFIRMATION_AGE_SECONDS_MAX, MESSAGE_RETRY_SECONDS, REPAIR_WAIT_SECONDS, URGENT_NOTICE_SECONDS,
 };
 use ledger::View;
-use ledger::model::{
-    AddedField, Audience, Delivery, Ending, Moment, PatientMessage, Status, Topic,
-};
+use ledger::model::{Audience, Delivery, Ending, Moment, PatientMessage, Status, Topic};
 use notifications::plan::{Comparison, reminder_topic};
 use notifications::timing::{Timing, parse_zone_or_default};
 use notifications::visit::VisitStatus;
@@ -72,7 +70,7 @@ pub fn due_message(
         facts_hash: visit.facts_hash(),
         lead_hours: reminder.unwrap_or(covered),
         media: media(),
-        links_revoked: AddedField(revoked),
+        links_revoked: revoked,
     })
 }
 
@@ -121,10 +119,9 @@ fn compare(view: &View, visit: &Visit<'_>, now: Moment) -> Option<Comparison> {
 /// Whether to repeat a message that a provider accepted and then lost through its own fault.
 fn is_repair_wait_over(visit: &Visit<'_>, now: Moment) -> bool {
     let extras = visit.booking.extras();
-    let Some(delivery) = extras.delivery.0 else { return false };
-    let is_lost = !delivery.accepted && delivery.receipts.0.is_some_and(|it| it.faulty.0.is_some());
-    let is_informed =
-        extras.called.0.max(extras.attendance_confirmed_at.0) >= Some(delivery.queued);
+    let Some(delivery) = extras.delivery else { return false };
+    let is_lost = !delivery.accepted && delivery.receipts.is_some_and(|it| it.faulty.is_some());
+    let is_informed = extras.called.max(extras.attendance_confirmed_at) >= Some(delivery.queued);
     if !is_lost || is_informed {
         return false;
     }
@@ -161,7 +158,7 @@ pub(super) fn sendable_message(
     let topic = delivery.message.topic;
     let is_quiet = || timing.quiet.covers(parse_zone_or_default(&visit.profile.zone), now);
     let is_current = now < visit.start
-        && delivery.message.links_revoked.0 == visit.links_revoked(view, now)
+        && delivery.message.links_revoked == visit.links_revoked(view, now)
         && due_message(view, visit, timing, media, now).is_none();
     (is_true(view, visit, topic) && is_current && !(topic == Topic::Reminder && is_quiet()))
         .then_some(delivery)

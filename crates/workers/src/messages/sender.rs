@@ -149,7 +149,7 @@ impl<'a, T: Transport> Sender<'a, T> {
             commitment: id,
             sequence,
             priority: delivery.message.topic.into(),
-            excluded: delivery.receipts.0.unwrap_or_default().undelivered,
+            excluded: delivery.receipts.unwrap_or_default().undelivered,
             pauses: self.state().pauses,
         };
         Some((attempt, self.transport.compose(view, &visit, delivery.message, self.medium, now)))

@@ -4,9 +4,7 @@ use super::Options;
 use super::reading::{OccupancyData, ReportedHospital};
 use calendar::{Zone, zone_of_municipality};
 use geography::STATES;
-use ledger::model::{
-    AddedField, Clues, FacilityProfile, InstitutionCode, Level, Position, ServiceKind, Text,
-};
+use ledger::model::{Clues, FacilityProfile, InstitutionCode, Level, Position, ServiceKind, Text};
 use ledger::operations::{PutFacility, PutService};
 use sha2::{Digest, Sha256};
 use synthetic::{Establishment, SeededRng};
@@ -73,9 +71,9 @@ fn build_hospital(reported: &ReportedHospital, mean: u32, options: &Options) -> 
         position: reported.position.and_then(to_position).unwrap_or(position),
         municipality,
         zone: Text::new(zone_of_municipality(municipality).map_or("UTC", Zone::name)).ok()?,
-        telephone: AddedField(None),
-        address: AddedField(None),
-        capabilities: AddedField(None),
+        telephone: None,
+        address: None,
+        capabilities: None,
     };
     let record = PutFacility {
         clues: Clues::parse(&reported.clues).ok()?,

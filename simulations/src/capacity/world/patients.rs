@@ -5,9 +5,9 @@ use super::queue::SimEvent;
 use super::{ActivePatient, World, behaviour, command_as};
 use crate::capacity::patient::{Patient, PatientNeed};
 use ledger::model::{
-    AddedField, Channel, CommitmentId, Coverage, Day, DeclineReason, FacilityId, Level, Moment,
-    Need, OfferKind, PersonId, PersonStatus, Purposes, ReferralId, ReturnReason, Role, Scope,
-    ServiceId, Sex, Stage,
+    Channel, CommitmentId, Coverage, Day, DeclineReason, FacilityId, Level, Moment, Need,
+    OfferKind, PersonId, PersonStatus, Purposes, ReferralId, ReturnReason, Role, Scope, ServiceId,
+    Sex, Stage,
 };
 use ledger::operations::{
     AdvanceReferral, AffiliationLine, AnswerOffer, Arrive, CloseReferral, Discharge,
@@ -74,7 +74,7 @@ impl World<'_> {
                 },
                 channel: Channel::Counter,
                 witness: Some(WITNESS_PRINCIPAL),
-                evidence: AddedField(None),
+                evidence: None,
             });
         let origin = patient.origin as usize;
         let open = !self.closed_facilities.contains(&origin);
@@ -87,17 +87,17 @@ impl World<'_> {
                 near: Some(self.scenario.establishments[origin].record.profile.position),
                 level: Level::NotApplicable,
                 sex: Sex::Any,
-                capabilities: AddedField(None),
-                pathway: AddedField(None),
-                onset: AddedField(None),
-                traits: AddedField(None),
+                capabilities: None,
+                pathway: None,
+                onset: None,
+                traits: None,
             },
             triage: Some(patient.triage),
             suggested: None,
-            known_at: AddedField(facility),
+            known_at: facility,
             initial_offering: InitialOffering::default(),
-            summary: AddedField(None),
-            allow_conflict: AddedField(None),
+            summary: None,
+            allow_conflict: None,
         };
         // The demand includes the patients whom a facility treats itself, and a search never
         // returns to its origin. So only an emergency for which the facility has no bed names one.

@@ -62,11 +62,7 @@ impl<'a> World<'a> {
     fn register_catalogue(&mut self, now: Moment) {
         let institutions = self.scenario.institutions.iter().map(|(code, name)| {
             let institution = Institution::with_name(Text::new(name).expect("a short name"));
-            Operation::PutInstitution(PutInstitution {
-                code: *code,
-                institution,
-                expected: ledger::model::AddedField(None),
-            })
+            Operation::PutInstitution(PutInstitution { code: *code, institution, expected: None })
         });
         let policy =
             Operation::PutPolicy(PutPolicy { replaces: None, policy: ExchangeMode::policy() });
@@ -106,13 +102,7 @@ impl<'a> World<'a> {
             .filter(|(_, service)| !service.profile.kind.is_bed());
         let intake = Intake { accepts: Acceptance::Automatic, ..Intake::default() };
         let operations = visits
-            .map(|(service, _)| {
-                Operation::SetIntake(SetIntake {
-                    service,
-                    intake,
-                    expected: ledger::model::AddedField(None),
-                })
-            })
+            .map(|(service, _)| Operation::SetIntake(SetIntake { service, intake, expected: None }))
             .collect();
         self.apply_all(now, operations);
         self.service_index = ServiceIndex::build(&self.ledger);

@@ -2,7 +2,7 @@
 //! not reporting quality.
 
 use ledger::View;
-use ledger::model::{AddedField, BedCount, ServiceId};
+use ledger::model::{BedCount, ServiceId};
 use ledger::operations::Report;
 
 /// A simulated ward.
@@ -43,8 +43,8 @@ impl Ward {
                 .and_then(|service| service.ward.as_ref())
                 .map_or(0, |ward| ward.last_number),
             exceptions: Vec::new(),
-            counted: AddedField(None),
-            board: AddedField(None),
+            counted: None,
+            board: None,
         }
     }
 }

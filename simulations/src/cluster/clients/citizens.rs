@@ -8,7 +8,7 @@ use super::people::{
 };
 use crate::cluster::country::operator;
 use ledger::model::{
-    AddedField, Author, BasisKind, Channel, CommitmentId, ConsentId, ConsentRequestId, Disposition,
+    Author, BasisKind, Channel, CommitmentId, ConsentId, ConsentRequestId, Disposition,
     JustificationId, JustificationReason, Moment, OrderId, PolicyVersion, Role, Text,
 };
 use ledger::operations::{
@@ -85,7 +85,7 @@ fn random_consent_grant(view: &View, rng: &mut ChaCha8Rng) -> Operation {
         scope,
         channel: Channel::App,
         witness: None,
-        evidence: AddedField(None),
+        evidence: None,
     })
 }
 
@@ -121,7 +121,7 @@ fn random_consent_answer(view: &View, rng: &mut ChaCha8Rng) -> Option<Operation>
         answer,
         channel: Channel::App,
         witness: None,
-        evidence: AddedField(None),
+        evidence: None,
     }))
 }
 

@@ -8,8 +8,8 @@ use crate::cluster::clock::START_SECONDS;
 use crate::cluster::country::{SLOT_CAPACITY, TELECONSULTATION_SERVICE};
 use ledger::limits::WEEK_SECONDS;
 use ledger::model::{
-    AddedField, AgendaShape, Author, Horizon, Modality, Moment, Place, PlannedSlot, Quotas,
-    Revision, Role, Session, Sessions, SlotId, Timetable,
+    AgendaShape, Author, Horizon, Modality, Moment, Place, PlannedSlot, Quotas, Revision, Role,
+    Session, Sessions, SlotId, Timetable,
 };
 use ledger::operations::{
     Attend, BookSeries, Exchange, JoinWaiting, LeaveWaiting, OfferPlace, PutSchedule, RollSchedule,
@@ -33,8 +33,8 @@ const WEEKS_MAX: u64 = 6;
 fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
     let service = TELECONSULTATION_SERVICE;
     let record = view.service(TELECONSULTATION_SERVICE)?;
-    let version = record.timetable.0.as_ref().map_or(Revision::ZERO, |hours| hours.version);
-    let open = record.timetable.0.as_ref().map_or(Moment::ZERO, |hours| hours.horizon.until);
+    let version = record.timetable.as_ref().map_or(Revision::ZERO, |hours| hours.version);
+    let open = record.timetable.as_ref().map_or(Moment::ZERO, |hours| hours.horizon.until);
     let weeks = open.seconds_since(slot_start(0, 0)) / u64::from(WEEK_SECONDS);
     let horizon = |weeks| Horizon { until: slot_start(weeks, 0), ..Horizon::default() };
     let random_booking = |rng: &mut ChaCha8Rng| view.live_commitments_of(record).choose(rng);
@@ -53,7 +53,7 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
                 timetable,
                 shapes,
                 sessions,
-                practitioners: AddedField(None),
+                practitioners: None,
                 allow_stranding,
             })
         }
@@ -67,7 +67,7 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
                 horizon,
                 shapes,
                 sessions,
-                practitioners: AddedField(None),
+                practitioners: None,
             })
         }
         2..5 => random_series(rng, weeks),
@@ -122,7 +122,7 @@ fn random_series(rng: &mut ChaCha8Rng, weeks: u64) -> Operation {
         starts,
         best_effort,
         options: Default::default(),
-        practitioner: AddedField(None),
+        practitioner: None,
     })
 }
 
@@ -136,7 +136,7 @@ fn slot_start(week: u64, slot: u64) -> Moment {
 fn random_sessions(
     rng: &mut ChaCha8Rng,
     weeks: Range<u64>,
-) -> (Vec<AgendaShape>, AddedField<Sessions>) {
+) -> (Vec<AgendaShape>, Option<Sessions>) {
     let [walk_in, desk, app, first_visit, follow_up] = [(); 5].map(|()| rng.random_range(0..2));
     let quotas = Quotas { walk_in, desk, app, first_visit, follow_up };
     let mut slots = Vec::new();
@@ -155,10 +155,10 @@ fn random_sessions(
             until,
             step_seconds: SLOT_SECONDS,
             quotas,
-            weekly: AddedField(None),
-            practitioner: AddedField(None),
+            weekly: None,
+            practitioner: None,
         });
     }
     let sessions = Sessions { list: list.into(), overbooking: 0 };
-    (AgendaShape::from_planned_slots(slots), AddedField(Some(sessions)))
+    (AgendaShape::from_planned_slots(slots), Some(sessions))
 }

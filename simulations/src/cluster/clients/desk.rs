@@ -11,9 +11,7 @@ use crate::cluster::mesh::Mesh;
 use crate::cluster::mutant::Mutant;
 use crate::cluster::record::{RecordedRead, Recorder};
 use crate::cluster::trace::Trace;
-use ledger::model::{
-    AddedField, Author, CommitmentId, Feature, Place, RequestId, Revision, Role, Triage,
-};
+use ledger::model::{Author, CommitmentId, Feature, Place, RequestId, Revision, Role, Triage};
 use ledger::operations::{
     Arrive, AttachEnvelope, Cancel, Confirm, Discharge, Hold, HoldItem, HoldOrBook, Release,
 };
@@ -179,8 +177,7 @@ impl Desk {
             }
             (CommitmentStage::Booked, 1) if self.rng.random_ratio(1, 3) => {
                 let (sealed, hash) = sealed_envelope();
-                let attach =
-                    AttachEnvelope { commitment, hash, sealed, sealed_to: AddedField(None) };
+                let attach = AttachEnvelope { commitment, hash, sealed, sealed_to: None };
                 (Operation::AttachEnvelope(attach), Some(CommitmentStage::Booked))
             }
             (CommitmentStage::Booked, 0) if is_bed => {
@@ -276,11 +273,11 @@ impl Desk {
             person,
             triage: urgent.then_some(Triage::Red),
             request_consent,
-            allow_conflict: AddedField(None),
+            allow_conflict: None,
             overcapacity: None,
-            agreed: AddedField(None),
-            visit: AddedField(None),
-            summary: AddedField(None),
+            agreed: None,
+            visit: None,
+            summary: None,
         };
         let Some(applied) = self.send(principal, Operation::Hold(hold)).await else {
             return;

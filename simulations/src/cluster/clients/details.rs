@@ -5,7 +5,7 @@ use super::desk::ClientContext;
 use super::people::random_person;
 use crate::cluster::counters::Activity;
 use crate::cluster::country::operator;
-use ledger::model::{AddedField, Author, Detail, DetailField, Encrypted, PersonId};
+use ledger::model::{Author, Detail, DetailField, Encrypted, PersonId};
 use ledger::operations::PutDetails;
 use ledger::{Operation, View};
 use rand::RngExt;
@@ -47,7 +47,7 @@ fn change(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
         }
     }
 
-    let put = PutDetails { person, set, clear, add_only: Vec::new(), age: AddedField(None) };
+    let put = PutDetails { person, set, clear, add_only: Vec::new(), age: None };
     Some((operator(), Operation::PutDetails(put)))
 }
 

@@ -44,7 +44,7 @@ pub fn may_be_duplicated(body: &[u8]) -> bool {
 mod tests {
     use super::*;
     use ledger::Command;
-    use ledger::model::{AddedField, BedCount, CommitmentId, ServiceId};
+    use ledger::model::{BedCount, CommitmentId, ServiceId};
     use ledger::operations::{Cancel, Report};
 
     /// Encodes a forwarding message as a node does.
@@ -73,8 +73,8 @@ mod tests {
             available: 0,
             accounted_through: 0,
             exceptions: Vec::new(),
-            counted: AddedField(None),
-            board: AddedField(None),
+            counted: None,
+            board: None,
         }));
         let rows: [(&[Command], bool); 5] = [
             (&[], false),

@@ -6,9 +6,9 @@ use crate::cluster::clock::true_time;
 use crate::cluster::country::operator;
 use crate::cluster::gateway::link;
 use ledger::model::{
-    Action, Actions, AddedField, BasisKind, Coverage, Day, Disposition, Feature, FeatureLevel,
-    InstitutionCode, JournalDays, Moment, Overcapacity, PersonId, Policy, PolicyVersion, Purpose,
-    Purposes, ReferralTimes, Role, Roles, Routing, Rule, Scope, Text, Triage,
+    Action, Actions, BasisKind, Coverage, Day, Disposition, Feature, FeatureLevel, InstitutionCode,
+    JournalDays, Moment, Overcapacity, PersonId, Policy, PolicyVersion, Purpose, Purposes,
+    ReferralTimes, Role, Roles, Routing, Rule, Scope, Text, Triage,
 };
 use ledger::operations::{AffiliationLine, FeedAffiliations, PutPolicy};
 use ledger::{Command, Operation};
@@ -108,7 +108,7 @@ pub const OVERCAPACITY_MAX: u32 = 2;
 
 /// As [`policy`], but it allows patients' details if the cluster can store them.
 pub fn policy_at_level(version: PolicyVersion, level: FeatureLevel) -> Policy {
-    let details_days = AddedField(level.supports(Feature::DetailsOnDisk).then_some(400));
+    let details_days = level.supports(Feature::DetailsOnDisk).then_some(400);
     Policy { details_days, ..policy(version) }
 }
 
@@ -142,20 +142,17 @@ pub fn policy(version: PolicyVersion) -> Policy {
     let overcapacity = Overcapacity { extra_travel_seconds: 3_600, beds: OVERCAPACITY_MAX, reason };
     Policy {
         journal_days: JournalDays(0),
-        capabilities: AddedField(None),
-        pathways: AddedField(None),
-        ended_consent_days: AddedField(None),
-        enforce_jobs: AddedField(None),
-        overdue_seconds: AddedField(None),
-        evidence: AddedField(None),
-        feeders: AddedField(None),
-        details_days: AddedField(None),
+        capabilities: None,
+        pathways: None,
+        ended_consent_days: None,
+        enforce_jobs: None,
+        overdue_seconds: None,
+        evidence: None,
+        feeders: None,
+        details_days: None,
         routing: Routing::standard(),
-        referral: ReferralTimes {
-            overcapacity: AddedField(Some(overcapacity)),
-            ..ReferralTimes::standard()
-        }
-        .into(),
+        referral: ReferralTimes { overcapacity: Some(overcapacity), ..ReferralTimes::standard() }
+            .into(),
         source: Text::new("Acuerdo").expect("a short text"),
         rules,
         unaffiliated: None,

@@ -5,10 +5,9 @@ use super::callers::CallerGroup;
 use super::people::random_person;
 use crate::cluster::country::{FACILITY_COUNT, SLOTS_PER_AGENDA, facility_index, ward};
 use ledger::model::{
-    Acceptance, AddedField, AgeGroup, AgendaId, Author, BedArea, Capability, CapabilitySet,
-    DeclineReason, FacilityId, Feature, Intake, Level, Need, NeedKind, Place, Position, Referral,
-    ReferralId, ReturnReason, Role, Sex, SlotId, Specialty, Stage, SuspensionReason,
-    SuspensionTarget, Triage,
+    Acceptance, AgeGroup, AgendaId, Author, BedArea, Capability, CapabilitySet, DeclineReason,
+    FacilityId, Feature, Intake, Level, Need, NeedKind, Place, Position, Referral, ReferralId,
+    ReturnReason, Role, Sex, SlotId, Specialty, Stage, SuspensionReason, SuspensionTarget, Triage,
 };
 use ledger::operations::{
     AdvanceReferral, AnswerOffer, Arrive, CloseReferral, Discharge, EarlyCloseReason,
@@ -42,13 +41,13 @@ pub fn random_request(rng: &mut ChaCha8Rng, requires_scanner: bool) -> RequestRe
         near,
         level: Level::NotApplicable,
         sex,
-        capabilities: AddedField(if requires_scanner { scanner } else { None }),
-        pathway: AddedField(None),
-        onset: AddedField(None),
-        traits: AddedField(None),
+        capabilities: if requires_scanner { scanner } else { None },
+        pathway: None,
+        onset: None,
+        traits: None,
     };
     let suggested = None;
-    let known_at = AddedField(None);
+    let known_at = None;
     let initial_offering = InitialOffering::default();
     RequestReferral {
         origin,
@@ -58,8 +57,8 @@ pub fn random_request(rng: &mut ChaCha8Rng, requires_scanner: bool) -> RequestRe
         suggested,
         known_at,
         initial_offering,
-        summary: AddedField(None),
-        allow_conflict: AddedField(None),
+        summary: None,
+        allow_conflict: None,
     }
 }
 
@@ -121,7 +120,7 @@ fn random_intake(rng: &mut ChaCha8Rng) -> Operation {
         ..Intake::default()
     };
     let service = ward(rng.random_range(0..FACILITY_COUNT));
-    Operation::SetIntake(SetIntake { service, intake, expected: AddedField(None) })
+    Operation::SetIntake(SetIntake { service, intake, expected: None })
 }
 
 /// Generates the next operation for a referral, according to its stage.

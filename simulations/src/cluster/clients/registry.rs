@@ -4,7 +4,7 @@
 use super::desk::ClientContext;
 use crate::cluster::counters::CallResult;
 use crate::cluster::country::{BEDS_PER_WARD, FACILITY_COUNT, operator, ward};
-use ledger::model::{AddedField, BedCount};
+use ledger::model::BedCount;
 use ledger::operations::{ConfirmCapacity, Report};
 use ledger::{Command, Operation};
 use rand::RngExt;
@@ -65,8 +65,8 @@ pub async fn add_capacity(replica: &Replica) {
             available: free,
             accounted_through: state.last_number,
             exceptions: Vec::new(),
-            counted: AddedField(None),
-            board: AddedField(None),
+            counted: None,
+            board: None,
         });
         let author = Some(operator());
         commands.push(Command { author, ..Command::without_request_id(confirm) });

@@ -91,10 +91,10 @@ fn random_hold(rng: &mut ChaCha8Rng) -> Hold {
         person: None,
         triage: None,
         request_consent: false,
-        allow_conflict: ledger::model::AddedField(None),
+        allow_conflict: None,
         overcapacity: None,
-        agreed: ledger::model::AddedField(None),
-        visit: ledger::model::AddedField(None),
-        summary: ledger::model::AddedField(None),
+        agreed: None,
+        visit: None,
+        summary: None,
     }
 }

@@ -4,7 +4,7 @@ use super::desk::ClientContext;
 use crate::cluster::counters::CallResult;
 use crate::cluster::country::ward;
 use crate::cluster::mutant::Mutant;
-use ledger::model::{AddedField, BedCount, Registered, RequestId};
+use ledger::model::{BedCount, Registered, RequestId};
 use ledger::operations::Report;
 use ledger::{Command, Operation};
 use rand::RngExt;
@@ -99,8 +99,8 @@ impl Ward {
             available: free,
             accounted_through: self.accounted_through.saturating_sub(slip),
             exceptions: Vec::new(),
-            counted: AddedField(None),
-            board: AddedField(None),
+            counted: None,
+            board: None,
         })
     }
 }

@@ -1,7 +1,7 @@
 //! The lifecycle of a booking: cancellation, arrival, completion and disputes.
 
 use crate::model::{Commitment, Model, ModelMutant};
-use ledger::model::{AddedField, CommitmentId, Ending, Moment, Place, Revision, Role, Status};
+use ledger::model::{CommitmentId, Ending, Moment, Place, Revision, Role, Status};
 use ledger::operations::{Arrive, Cancel, CancelVisit, Discharge, Dispute, Fulfil, NoShow};
 use ledger::{Done, Limit, Rejection};
 
@@ -16,16 +16,16 @@ impl Model {
         let service = self.service_of(commitment.place).and_then(|id| self.services.get(&id));
         let is_evicted = matches!(commitment.place, Place::Slot(slot)
             if self.agendas.get(&slot.agenda).is_none_or(|it| !it.has_slot(slot.index)));
-        let here = match commitment.extras.cancelled_visit.0 {
+        let here = match commitment.extras.cancelled_visit {
             Some(visit) => Some(self.surviving_facility(self.services[&visit.service].facility)),
             None if is_evicted => None,
             None => service.map(|service| service.facility),
         };
         let elsewhere =
-            self.caller.facility.0.is_some_and(|caller_facility| Some(caller_facility) != here);
+            self.caller.facility.is_some_and(|caller_facility| Some(caller_facility) != here);
         let is_allowed = self.is_self_request(commitment.person)
             || self.is_desk_attending(commitment.person)
-            || self.desk_facility().is_some() && self.works_at_sender(commitment.extras.sender.0)
+            || self.desk_facility().is_some() && self.works_at_sender(commitment.extras.sender)
             || self.author.is_some_and(|caller| {
                 caller.principal == owner.principal
                     || caller.role == Role::Facility && !elsewhere
@@ -131,8 +131,8 @@ impl Model {
             return Ok(Done::Empty);
         }
         self.check_not_too_early(booking.place)?;
-        if let Some(time) = operation.time.0 {
-            let earliest = booking.granted_at.min(booking.extras.agreed.0.unwrap_or(Moment::MAX));
+        if let Some(time) = operation.time {
+            let earliest = booking.granted_at.min(booking.extras.agreed.unwrap_or(Moment::MAX));
             arrived = time.clamp(earliest, self.moment);
             let is_possible = time.micros().abs_diff(arrived.micros()) <= 300_000_000;
             if !is_possible || matches!(booking.place, Place::Slot(_)) {
@@ -150,8 +150,8 @@ impl Model {
             booking.overdue = false;
             booking.deadline = Moment::MAX;
             if records_arrival {
-                booking.extras.arrived = AddedField(Some(arrived));
-                booking.extras.insurer = AddedField(insurer);
+                booking.extras.arrived = Some(arrived);
+                booking.extras.insurer = insurer;
             }
         });
         self.on_arrival(operation.commitment);
@@ -163,7 +163,7 @@ impl Model {
 
     pub(crate) fn discharge(&mut self, operation: &Discharge) -> Result<Done, Rejection> {
         let is_bed = |place| matches!(place, Place::Bed(_));
-        self.complete_booking(operation.commitment, is_bed, operation.time.0)
+        self.complete_booking(operation.commitment, is_bed, operation.time)
     }
 
     pub(crate) fn fulfil(&mut self, operation: &Fulfil) -> Result<Done, Rejection> {
@@ -190,7 +190,7 @@ impl Model {
             return Err(Rejection::NotArrived);
         }
         if let Some(time) = time {
-            let arrived = booking.extras.arrived.0.unwrap_or(booking.granted_at);
+            let arrived = booking.extras.arrived.unwrap_or(booking.granted_at);
             if time.micros().abs_diff(time.clamp(arrived, self.moment).micros()) > 300_000_000 {
                 return Err(Rejection::DischargeTimeOutOfRange);
             }

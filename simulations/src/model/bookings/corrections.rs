@@ -4,8 +4,8 @@ use crate::model::{Commitment, Model, ModelMutant};
 use ledger::operations::Correct;
 
 use ledger::model::{
-    Action, AddedField, CloseReason, CommitmentId, Ending, Moment, OfferAnswer, Place, ReferralId,
-    Role, Stage, Status, Text,
+    Action, CloseReason, CommitmentId, Ending, Moment, OfferAnswer, Place, ReferralId, Role, Stage,
+    Status, Text,
 };
 use ledger::{Done, Rejection};
 
@@ -21,7 +21,7 @@ impl Model {
             _ => return self.correct_single_booking(operation),
         };
         if booking.status == Status::Ended(Ending::Cancelled)
-            && booking.extras.cancelled_visit.0.is_some_and(|visit| visit.retained)
+            && booking.extras.cancelled_visit.is_some_and(|visit| visit.retained)
         {
             self.require_role(&[Role::Desk, Role::Facility, Role::Operator])?;
             self.authorised_commitment(operation.commitment)?;
@@ -53,7 +53,7 @@ impl Model {
     /// made a conflicting booking.
     fn check_restorable(&self, booking: &Commitment) -> Result<(), Rejection> {
         let start = self.slot_start_or_zero(booking.place);
-        if booking.extras.cancelled_visit.0.is_some_and(|it| it.retained && it.start != start) {
+        if booking.extras.cancelled_visit.is_some_and(|it| it.retained && it.start != start) {
             return Err(Rejection::Forgotten);
         }
         self.check_alive(booking.person)?;
@@ -151,14 +151,14 @@ impl Model {
             return Ok(Done::Empty);
         }
         let settled =
-            if restored == Status::Booked { booking.extras.referrals_closed_at.0 } else { None };
+            if restored == Status::Booked { booking.extras.referrals_closed_at } else { None };
         if let (None, Some(at)) = (operation.ended, settled) {
             self.restore_other_beds(id, at);
         }
         self.restore_booking(id, &booking, restored, number);
         if self.level.0 >= 11 && operation.ended.is_none() && matches!(booking.place, Place::Bed(_))
         {
-            self.change_commitment(id, |booking| booking.extras.arrived = AddedField(None));
+            self.change_commitment(id, |booking| booking.extras.arrived = None);
         }
         if let Some((referral, stage)) = referral {
             if matches!(stage, Stage::TransportArranged | Stage::Departed) {
@@ -188,7 +188,7 @@ impl Model {
     /// Restores, where possible, the beds that a mistaken arrival cancelled.
     fn restore_other_beds(&mut self, arrived: CommitmentId, at: Moment) {
         for (other, _) in self.referrals_closed_at(arrived, at) {
-            let bed = self.referrals[&other].before_close.0.and_then(|it| it.commitment);
+            let bed = self.referrals[&other].before_close.and_then(|it| it.commitment);
             if let Some(commitment) = bed.filter(|id| self.commitments.contains_key(id)) {
                 let ended = Some(Ending::Cancelled);
                 self.reinstate(&Correct { commitment, ended, reason: Text::default() }).ok();
@@ -198,7 +198,7 @@ impl Model {
 
     /// Reopens the referral whose close cancelled this booking.
     fn reopen_with_booking(&mut self, id: CommitmentId) {
-        let mut closed = self.referrals.values().filter_map(|it| it.before_close.0);
+        let mut closed = self.referrals.values().filter_map(|it| it.before_close);
         let Some(ended) = closed.find(|it| it.commitment == Some(id)) else { return };
         let announced = self.referrals[&ended.id].announced_arrival;
         self.change_commitment(id, |booking| booking.deadline = booking.deadline.max(announced));
@@ -208,11 +208,11 @@ impl Model {
     pub(crate) fn reopen_without_bed(&mut self, id: ReferralId) {
         let closed = self.referrals[&id].clone();
         self.resume_search(id);
-        if closed.before_close.0.is_some() {
+        if closed.before_close.is_some() {
             let offer = closed.offers.iter().find(|it| it.answer == OfferAnswer::Accepted);
             self.change_referral(id, |referral| {
-                referral.before_close = AddedField(None);
-                referral.lost_ward = AddedField(offer.map(|it| it.service));
+                referral.before_close = None;
+                referral.lost_ward = offer.map(|it| it.service);
             });
             self.escalate(id);
         }
@@ -232,17 +232,17 @@ impl Model {
             _ => Moment::MAX,
         };
         self.change_commitment(id, |item| {
-            if item.extras.cancelled_visit.0.take().is_some()
-                && item.extras.called.0 >= Some(booking.deadline)
+            if item.extras.cancelled_visit.take().is_some()
+                && item.extras.called >= Some(booking.deadline)
             {
-                item.extras.called.0 = None;
+                item.extras.called = None;
             }
         });
         if let (11.., Place::Slot(_), Status::Ended(Ending::Cancelled)) =
             (self.level.0, booking.place, booking.status)
         {
             let now = self.moment;
-            self.change_commitment(id, |item| item.extras.restored.0 = Some(now));
+            self.change_commitment(id, |item| item.extras.restored = Some(now));
         }
         self.ended_commitments.retain(|ended| *ended != id);
         if !booking.status.is_live() {
@@ -265,7 +265,7 @@ impl Model {
             booking.deadline = deadline;
             booking.overdue = false;
             if restored == Status::Booked {
-                booking.extras.referrals_closed_at = AddedField(None);
+                booking.extras.referrals_closed_at = None;
             }
         });
     }
@@ -341,7 +341,7 @@ impl Model {
             (Status::Booked, Stage::Closed(CloseReason::NoShow)) if offered => Stage::Accepted,
             (Status::Booked, Stage::Searching | Stage::Offered) if offered => Stage::Accepted,
             (Status::Booked, Stage::Arrived | Stage::Admitted) if offered => {
-                referral.before_close.0.map_or(Stage::Accepted, |transport| transport.stage)
+                referral.before_close.map_or(Stage::Accepted, |transport| transport.stage)
             }
             (Status::Arrived, Stage::ReturnOwed) => Stage::Arrived,
             (Status::Arrived, Stage::Closed(CloseReason::Discharged)) => Stage::Arrived,
@@ -374,7 +374,7 @@ impl Model {
             } else {
                 awaited
             };
-            if referral.before_close.0.take().is_none() {
+            if referral.before_close.take().is_none() {
                 referral.announced_arrival = Moment::ZERO;
             }
             referral.commitment = Some(booking);
@@ -426,7 +426,7 @@ impl Model {
         let now = self.moment;
         if self.level.0 >= 3 && !self.referrals_closed_at(booking, now).is_empty() {
             self.change_commitment(booking, |booking| {
-                booking.extras.referrals_closed_at = AddedField(Some(now))
+                booking.extras.referrals_closed_at = Some(now)
             });
         }
     }

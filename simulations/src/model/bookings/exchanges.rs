@@ -3,8 +3,7 @@
 use crate::model::consent::legal_basis::AccessRequest;
 use crate::model::{Commitment, Model};
 use ledger::model::{
-    Action, AddedField, Basis, BasisKind, CommitmentExtras, CommitmentId, Ending, OfferAnswer,
-    Place, Status,
+    Action, Basis, BasisKind, CommitmentExtras, CommitmentId, Ending, OfferAnswer, Place, Status,
 };
 use ledger::operations::Exchange;
 use ledger::{Done, Granted, Rejection};
@@ -81,7 +80,7 @@ impl Model {
             after.link_successor(id, new);
         }
         for new in [first, CommitmentId(first.0 + 1)] {
-            if self.level.0 >= 10 && after.commitments[&new].extras.series.0.is_none() {
+            if self.level.0 >= 10 && after.commitments[&new].extras.series.is_none() {
                 after.on_direct_booking(new);
             }
         }
@@ -143,7 +142,7 @@ impl Model {
             for offer in offers.filter(|offer| offer.answer == OfferAnswer::Accepted) {
                 offer.service = service.unwrap_or(offer.service);
                 offer.place = booking.place;
-                offer.basis = AddedField(booking.extras.basis);
+                offer.basis = booking.extras.basis;
             }
         });
     }

@@ -30,7 +30,7 @@ impl Model {
         for item in &operation.items {
             self.check_doctors_order(&item.candidates, None)?;
         }
-        let granted = match operation.visit.0.as_deref() {
+        let granted = match operation.visit.as_deref() {
             Some(options) => self.grant_visit(operation, options)?,
             None => self.grant_places(operation, None)?,
         };
@@ -40,7 +40,7 @@ impl Model {
             }
         }
         let case = Case::OfCommitment { commitment: granted.first };
-        self.put_initial_summary(case, operation.person, operation.summary.0.as_deref());
+        self.put_initial_summary(case, operation.person, operation.summary.as_deref());
         Ok(Done::Granted(granted))
     }
 
@@ -67,7 +67,7 @@ impl Model {
         let is_external = self.level.0 >= 10
             && operation.person.is_none()
             && operation.terms == HoldOrBook::Book
-            && operation.allow_conflict.0 == Some(true)
+            && operation.allow_conflict == Some(true)
             && self.author.is_some_and(|author| author.role == Role::Facility)
             && places.all(|place| {
                 let Place::Slot(slot) = place else { return false };
@@ -96,14 +96,14 @@ impl Model {
         consent: Option<Basis>,
     ) -> Result<Granted, Rejection> {
         self.check_hold_request(operation)?;
-        if operation.agreed.0.is_some() {
+        if operation.agreed.is_some() {
             self.check_own_referrals(operation, |_| true)?;
         }
         let overcapacity = operation.overcapacity.is_some();
         let patient = self.patient_of_hold(booker, operation)?;
         self.check_alive_before_basis(operation.person)?;
         let allows_another =
-            operation.allow_conflict.0 == Some(true) || operation.triage == Some(Triage::Red);
+            operation.allow_conflict == Some(true) || operation.triage == Some(Triage::Red);
         let checked_person =
             if referral.is_none() && !allows_another { operation.person } else { None };
         let held = operation.terms != HoldOrBook::Book && referral.is_none();
@@ -159,7 +159,7 @@ impl Model {
         // An emergency must be justified by the author who declared it: the author of the
         // referral's triage, or else of this command.
         let declared = referral.map(|id| &self.referrals[&id]);
-        let declarer = declared.and_then(|member| member.triaged_by.0).or(self.author);
+        let declarer = declared.and_then(|member| member.triaged_by).or(self.author);
         let answer_by =
             self.finalize_legal_bases(operation, (patient, declarer), &places, &mut bases)?;
 
@@ -174,7 +174,7 @@ impl Model {
             commitment.extras.basis = basis;
             commitment.extras.referral = referral;
             if let (Place::Bed(_), None) = (place, referral) {
-                commitment.extras.sender.0 = self.desk_facility();
+                commitment.extras.sender = self.desk_facility();
                 commitment.extras.agreed = operation.agreed;
             }
             commitment.deadline = commitment.deadline.min(answer_by.unwrap_or(Moment::MAX));
@@ -418,7 +418,7 @@ impl Model {
             }
             moving => moving?,
         };
-        let moved = match operation.options.0 {
+        let moved = match operation.options {
             Some(options) => self.move_own_visit(operation, &booking, options),
             None => self.move_single_booking(operation, &booking, self.booker(), false),
         };
@@ -430,7 +430,7 @@ impl Model {
             }
             moved => moved?,
         };
-        if booking.extras.series.0.is_none() {
+        if booking.extras.series.is_none() {
             self.on_direct_booking(granted.first);
         }
         self.offer_vacated_slot(booking.person, booking.place);
@@ -496,7 +496,7 @@ impl Model {
             moved.extras.overcapacity = Text::new(reception::OVERBOOKED).ok();
         }
         let first = self.insert_commitment(moved);
-        if let (Some(id), Some(routes)) = (booking.extras.referral, &operation.routes.0) {
+        if let (Some(id), Some(routes)) = (booking.extras.referral, &operation.routes) {
             self.record_route(id, routes, place);
         }
         self.on_transferred(operation.commitment, first);

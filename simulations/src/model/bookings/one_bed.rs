@@ -40,7 +40,7 @@ impl Model {
     fn wants_one_bed(&self, referral: &Referral) -> bool {
         self.level.0 >= 13
             && referral.need.kind.area().is_some()
-            && referral.additional.0.is_none()
+            && referral.additional.is_none()
             && referral.incident().is_none()
     }
 
@@ -106,7 +106,7 @@ impl Model {
         let origin = new.origin.map(|id| self.surviving_facility(id));
         for other in self.direct_beds(person, new.origin) {
             let bed = &self.commitments[&other];
-            let sender = bed.extras.sender.0.map(|id| self.surviving_facility(id));
+            let sender = bed.extras.sender.map(|id| self.surviving_facility(id));
             if self.is_emergency_referral(&new)
                 && (bed.author == Some(new.author) || sender.is_some() && sender == origin)
                 && bed.granted_at <= new.requested
@@ -135,11 +135,11 @@ impl Model {
                 && self.has_referred(referral)
                 && self.is_in_other_area(referral, place)
         });
-        let mut beds = self.direct_beds(person, self.caller.facility.0);
+        let mut beds = self.direct_beds(person, self.caller.facility);
         beds.retain(|id| {
             let bed = &self.commitments[id];
             let is_own = self.author.is_some() && self.author == bed.author
-                || self.works_at_sender(bed.extras.sender.0);
+                || self.works_at_sender(bed.extras.sender);
             is_own && self.area(bed.place) != self.area(place)
         });
         (referrals, beds)
@@ -190,7 +190,7 @@ impl Model {
         place: Place,
         first: CommitmentId,
     ) {
-        if operation.allow_conflict.0 == Some(true) {
+        if operation.allow_conflict == Some(true) {
             return;
         }
 

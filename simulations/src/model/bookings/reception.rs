@@ -84,7 +84,7 @@ impl Model {
         self.change_commitment(commitment, |booking| {
             booking.extras.dispute = Text::new("importada por error").ok();
             if flags.silent {
-                booking.extras.cancelled_visit.0 = None;
+                booking.extras.cancelled_visit = None;
             }
         });
         Ok(Done::Empty)
@@ -108,7 +108,7 @@ impl Model {
         operation: &Hold,
         place: Place,
     ) -> Result<(), Rejection> {
-        let is_requested = operation.visit.0.as_ref().is_some_and(|it| it.reject_second_visit);
+        let is_requested = operation.visit.as_ref().is_some_and(|it| it.reject_second_visit);
         if !is_requested || operation.person.is_none() {
             return Ok(());
         }
@@ -141,7 +141,7 @@ impl Model {
     }
 
     pub(super) fn initial_flags(&self, operation: &Hold, place: Place) -> VisitFlags {
-        let Some(options) = &operation.visit.0 else { return VisitFlags::default() };
+        let Some(options) = &operation.visit else { return VisitFlags::default() };
         let promised = options.flags.promised.filter(|it| *it != self.slot_start_or_zero(place));
         VisitFlags { promised, ..options.flags }
     }
@@ -162,7 +162,7 @@ impl Model {
 }
 
 fn flags_of(booking: &Commitment) -> VisitFlags {
-    booking.extras.visit.0.as_deref().map_or_else(VisitFlags::default, |flags| *flags)
+    booking.extras.visit.as_deref().map_or_else(VisitFlags::default, |flags| *flags)
 }
 
 const fn lacks_room(rejection: &Rejection) -> bool {

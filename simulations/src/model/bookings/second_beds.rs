@@ -10,14 +10,14 @@ use ledger::operations::{Hold, HoldOrBook};
 impl Model {
     pub(super) fn desk_facility(&self) -> Option<FacilityId> {
         if self.level.0 >= 11 && self.author?.role == Role::Desk {
-            self.caller.facility.0
+            self.caller.facility
         } else {
             None
         }
     }
 
     pub(super) fn works_at_sender(&self, sender: Option<FacilityId>) -> bool {
-        sender.is_some_and(|id| Some(self.surviving_facility(id)) == self.caller.facility.0)
+        sender.is_some_and(|id| Some(self.surviving_facility(id)) == self.caller.facility)
     }
 
     pub(super) fn has_referred(&self, referral: &Referral) -> bool {
@@ -49,7 +49,7 @@ impl Model {
         let origin = referral.origin.map(|id| self.surviving_facility(id));
         let beds = self.commitments.iter().filter(|(id, bed)| {
             let Place::Bed(ward) = bed.place else { return false };
-            let is_own = self.author == bed.author || self.works_at_sender(bed.extras.sender.0);
+            let is_own = self.author == bed.author || self.works_at_sender(bed.extras.sender);
             let is_awaited = bed.status == Status::Booked && !bed.overdue;
             bed.person.map(resolve) == referral.person
                 && is_own
@@ -72,7 +72,7 @@ impl Model {
             return Ok(());
         }
 
-        let sender = hold.extras.sender.0.map(|id| self.surviving_facility(id));
+        let sender = hold.extras.sender.map(|id| self.surviving_facility(id));
         for referral in self.referrals_of(self.resolve_person(person).unwrap_or(person)) {
             let record = &self.referrals[&referral];
             let is_own = hold.author == Some(record.author)
@@ -90,11 +90,7 @@ impl Model {
         let resolve = |id| if self.people.contains_key(&id) { self.merge_target(id) } else { id };
         let later = self.commitments.iter().filter(|(other, bed)| {
             let is_own = hold.author.is_some() && hold.author == bed.author
-                || bed
-                    .extras
-                    .sender
-                    .0
-                    .is_some_and(|id| Some(self.surviving_facility(id)) == sender);
+                || bed.extras.sender.is_some_and(|id| Some(self.surviving_facility(id)) == sender);
             **other > id
                 && is_own
                 && bed.person.map(resolve) == Some(resolve(person))
@@ -111,7 +107,7 @@ impl Model {
     pub(super) fn close_overtaken_referrals(&mut self, operation: &Hold, place: Place) {
         let (Some(person), Place::Bed(ward)) = (operation.person, place) else { return };
         let is_triaged_booking = operation.terms == HoldOrBook::Book && operation.triage.is_some();
-        if self.level.0 < 11 || !is_triaged_booking || operation.allow_conflict.0 == Some(true) {
+        if self.level.0 < 11 || !is_triaged_booking || operation.allow_conflict == Some(true) {
             return;
         }
 
@@ -133,7 +129,7 @@ impl Model {
 
     pub(super) fn check_second_bed(&self, operation: &Hold, place: Place) -> Result<(), Rejection> {
         let (Some(person), Place::Bed(_)) = (operation.person, place) else { return Ok(()) };
-        if self.level.0 < 11 || operation.allow_conflict.0 == Some(true) {
+        if self.level.0 < 11 || operation.allow_conflict == Some(true) {
             return Ok(());
         }
 
@@ -144,7 +140,7 @@ impl Model {
                 && bed.person.map(resolve) == Some(resolve(person))
         });
         let repeated = beds.filter(|(_, bed)| {
-            if operation.agreed.0.is_some() {
+            if operation.agreed.is_some() {
                 return bed.status != Status::Held || bed.deadline > self.moment;
             }
             let is_booking = operation.terms == HoldOrBook::Book;
@@ -159,7 +155,7 @@ impl Model {
                 Some(referral) => self.has_referred(referral),
                 None => {
                     self.author.is_some() && self.author == bed.author
-                        || self.works_at_sender(bed.extras.sender.0)
+                        || self.works_at_sender(bed.extras.sender)
                 }
             };
             bed.status != Status::Held && bed.place == place

@@ -2,7 +2,7 @@
 //! replaces it.
 
 use crate::model::Model;
-use ledger::model::{AddedField, Booker, CommitmentId, Ending, Moment, Place, ServiceId, Status};
+use ledger::model::{Booker, CommitmentId, Ending, Moment, Place, ServiceId, Status};
 use ledger::operations::{CancelSeries, Transfer, TransferSeries};
 use ledger::{Done, Rejection};
 
@@ -21,7 +21,7 @@ impl Model {
         let mut all: Vec<_> = self.commitments.keys().copied().collect();
         all.retain(|other| {
             let other = &self.commitments[other];
-            own.extras.series.0.is_some()
+            own.extras.series.is_some()
                 && (other.extras.series, other.status) == (own.extras.series, own.status)
         });
         all.sort_by_key(|item| self.slot_start_or_zero(self.commitments[item].place));
@@ -30,7 +30,7 @@ impl Model {
 
     fn changeable_visits(&self, id: CommitmentId) -> Result<Vec<(CommitmentId, Place)>, Rejection> {
         let booking = self.live_booking(id)?;
-        if booking.extras.series.0.is_none() {
+        if booking.extras.series.is_none() {
             return Err(Rejection::NotInSeries);
         } else if booking.status == Status::Arrived {
             return Err(Rejection::AlreadyArrived);
@@ -85,8 +85,8 @@ impl Model {
                 commitment,
                 candidates,
                 arrival_seconds: 0,
-                routes: AddedField(None),
-                options: AddedField(None),
+                routes: None,
+                options: None,
             };
             after.move_single_booking(&transfer, &booking, booker, false).map_err(|reason| {
                 match reason {
@@ -140,7 +140,7 @@ impl Model {
     pub(crate) fn link_successor(&mut self, old: CommitmentId, new: CommitmentId) {
         if self.level.0 >= 9 {
             let series = self.commitments[&old].extras.series;
-            self.change_commitment(old, |item| item.extras.successor.0 = Some(new));
+            self.change_commitment(old, |item| item.extras.successor = Some(new));
             self.change_commitment(new, |item| {
                 (item.extras.series, item.extras.transferred_from) = (series, Some(old))
             });

@@ -7,9 +7,9 @@ use ledger::limits::{
 };
 use ledger::model::AttachmentParent::{ToReferral, ToRequest};
 use ledger::model::{
-    Action, AddedField, Attachment, AttachmentId, AttachmentParent, DocumentRequestId,
-    DocumentSource, FacilityId, Moment, Notice, OfferAnswer, PersonId, Purpose, ResultNotice,
-    Sealed, Stage, StoredFile,
+    Action, Attachment, AttachmentId, AttachmentParent, DocumentRequestId, DocumentSource,
+    FacilityId, Moment, Notice, OfferAnswer, PersonId, Purpose, ResultNotice, Sealed, Stage,
+    StoredFile,
 };
 use ledger::operations::{
     AddAttachment, AttachmentTarget, FetchDocument, OpenAttachment, RecordResultCall,
@@ -38,7 +38,7 @@ impl Care {
     pub(super) fn destroy_stored_answer(
         &mut self,
         request: DocumentRequestId,
-        notice: AddedField<ResultNotice>,
+        notice: Option<ResultNotice>,
     ) {
         let parent = ToRequest { request };
         let current =
@@ -66,7 +66,7 @@ impl Care {
     pub(super) fn release_attachment(
         &mut self,
         id: AttachmentId,
-        notice: AddedField<ResultNotice>,
+        notice: Option<ResultNotice>,
     ) -> Result<(), Rejection> {
         let (old, file) = self.attached_file(id)?;
         if !old.released {
@@ -86,8 +86,8 @@ impl Care {
             let status = if sent.delivered { Notice::Delivered } else { Notice::Failed };
             let audience = Some(sent.audience);
             let awaits_receipt = sent.awaits_receipt;
-            it.notice.0 =
-                it.notice.0.map(|old| ResultNotice { status, audience, awaits_receipt, ..old });
+            it.notice =
+                it.notice.map(|old| ResultNotice { status, audience, awaits_receipt, ..old });
         }
         self.attachments.insert(sent.attachment, it);
         Ok(())
@@ -99,12 +99,12 @@ impl Care {
         now: Moment,
     ) -> Result<(), Rejection> {
         let found = self.live_attachments().find(|(id, _)| *id == call.attachment);
-        let announced = found.filter(|(_, it)| it.notice.0.is_some());
+        let announced = found.filter(|(_, it)| it.notice.is_some());
         let mut it = announced.ok_or(Rejection::UnknownAttachment)?.1.clone();
 
         if it.file.is_some() != call.withdrawn {
             let called = call.reached.then_some(now);
-            it.notice.0 = it.notice.0.map(|old| ResultNotice { called, ..old });
+            it.notice = it.notice.map(|old| ResultNotice { called, ..old });
         }
         self.attachments.insert(call.attachment, it);
         Ok(())
@@ -121,7 +121,7 @@ impl Care {
 }
 
 impl Model {
-    pub(super) fn result_notice(&self) -> AddedField<ResultNotice> {
+    pub(super) fn result_notice(&self) -> Option<ResultNotice> {
         let notice = ResultNotice {
             awaits_receipt: false,
             queued: self.moment,
@@ -129,7 +129,7 @@ impl Model {
             audience: None,
             called: None,
         };
-        AddedField((self.level.0 >= 11).then_some(notice))
+        (self.level.0 >= 11).then_some(notice)
     }
 
     /// Returns the patient, the sender and the receiver.
@@ -209,7 +209,7 @@ impl Model {
             uploaded,
             deadline,
             uploader: self.author,
-            notice: AddedField(self.result_notice().0.filter(|_| release)),
+            notice: self.result_notice().filter(|_| release),
         };
         self.care.attachments.insert(AttachmentId(id), attachment);
         Ok(Done::Recorded { id })
@@ -249,7 +249,7 @@ impl Model {
                         let is_declarer = self.author.is_none_or(|author| {
                             self.may_be_same_person(record.triaged_by(), author)
                         });
-                        let is_confirmed = record.unconfirmed_emergency.0.is_none();
+                        let is_confirmed = record.unconfirmed_emergency.is_none();
                         if self.is_emergency_referral(record) && is_confirmed && !is_declarer {
                             return Ok(());
                         }

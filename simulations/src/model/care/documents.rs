@@ -6,7 +6,7 @@ use ledger::limits::{
     DOCUMENT_REQUESTS_PER_PERSON_MAX, DOCUMENTS_PER_PERSON_MAX, RESULT_CORRECTION_SECONDS,
 };
 use ledger::model::{
-    Action, AddedField, Document, DocumentId, DocumentReader, DocumentRequest, DocumentRequestId,
+    Action, Document, DocumentId, DocumentReader, DocumentRequest, DocumentRequestId,
     DocumentSource, Envelope, EnvelopeKey, FacilityId, PersonId, Purpose, Sealed,
 };
 use ledger::operations::{
@@ -107,10 +107,10 @@ impl Model {
             deadline: self.moment.plus_seconds(DOCUMENT_REQUEST_SECONDS),
             declined: false,
             envelope: None,
-            history: AddedField(None),
+            history: None,
         };
         self.check_passing(&request)?;
-        if new.has_store.0 != Some(true) {
+        if new.has_store != Some(true) {
             self.reader_keys(new.reader)?;
         }
         if self.level.0 >= 10 {
@@ -187,7 +187,7 @@ impl Model {
             return;
         }
         let was_fetched = request.is_fetched();
-        let history = request.history.0.get_or_insert_default();
+        let history = request.history.get_or_insert_default();
         history.superseded += u16::from(was_fetched);
         history.answered = Some(self.moment);
         history.closed = false;
@@ -226,7 +226,7 @@ impl Model {
         if !self.keeps_history(&request) || request.history().closed {
             return self.close_document_request(id).expect("the request exists");
         }
-        let history = request.history.0.get_or_insert_default();
+        let history = request.history.get_or_insert_default();
         history.closed = true;
         if let Some(envelope) = request.envelope.take() {
             history.answered = Some(envelope.attached);

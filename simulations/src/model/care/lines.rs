@@ -7,8 +7,8 @@ use ledger::limits::{
     LINES_PER_PERSON_MAX, RESERVATION_SECONDS,
 };
 use ledger::model::{
-    Action, AddedField, Audience, Day, Dispensing, EndedLine, FacilityId, LineId, LineStatus,
-    Moment, Notice, NoticeFollowUp, PackHandover, PersonId, PrescriptionLine, Purpose, Reservation,
+    Action, Audience, Day, Dispensing, EndedLine, FacilityId, LineId, LineStatus, Moment, Notice,
+    NoticeFollowUp, PackHandover, PersonId, PrescriptionLine, Purpose, Reservation,
 };
 use ledger::operations::{
     Dispense, EnterLine, RecordLineCall, RecordLineNotice, ReleaseLine, ReserveLine, UndoDispense,
@@ -75,7 +75,7 @@ impl Model {
         });
         let revoked = same.and_then(|(_, old)| {
             let at = self.links_revoked(person)?;
-            (at >= old.entered || old.audience.0.and_then(|it| it.revoked).is_some()).then_some(at)
+            (at >= old.entered || old.audience.and_then(|it| it.revoked).is_some()).then_some(at)
         });
         let (id, supplies, notices) = match same {
             Some((id, old))
@@ -107,8 +107,8 @@ impl Model {
             paused_until: Moment::ZERO,
             notice: Notice::None,
             notices,
-            audience: AddedField(revoked.map(|at| Audience { revoked: Some(at), media: 0 })),
-            follow_up: AddedField(None),
+            audience: revoked.map(|at| Audience { revoked: Some(at), media: 0 }),
+            follow_up: None,
         };
         self.care.lines.insert(id, line);
         self.touch_details(Some(person));
@@ -157,7 +157,7 @@ impl Model {
         line.reservation = reservation.map(Arc::new);
         line.notice = Notice::Pending;
         line.notices += 1;
-        line.follow_up.0 = follow_up;
+        line.follow_up = follow_up;
     }
 
     pub(super) fn reserve_line(&mut self, operation: &ReserveLine) -> Result<Done, Rejection> {
@@ -327,9 +327,9 @@ impl Model {
         result: &RecordLineNotice,
     ) -> Result<(), Rejection> {
         let line = self.care.lines.get_mut(&result.line).ok_or(Rejection::UnknownLine)?;
-        let audience = result.audience.or(&line.audience);
+        let audience = result.audience.or(line.audience);
         let has_bounced = matches!(
-            (line.notice, result.audience.0, result.delivered),
+            (line.notice, result.audience, result.delivered),
             (Notice::Delivered, Some(_), false)
         );
         if (line.notice == Notice::Pending || audience != line.audience || has_bounced)
@@ -338,10 +338,10 @@ impl Model {
             line.audience = audience;
             line.notice = if result.delivered { Notice::Delivered } else { Notice::Failed };
         }
-        if let Some(awaits_receipt) = result.awaits_receipt.0
+        if let Some(awaits_receipt) = result.awaits_receipt
             && line.notices == result.number
         {
-            line.follow_up.0 = Some(NoticeFollowUp { awaits_receipt, ..line.follow_up() });
+            line.follow_up = Some(NoticeFollowUp { awaits_receipt, ..line.follow_up() });
         }
         Ok(())
     }
@@ -350,7 +350,7 @@ impl Model {
         let line = self.care.lines.get_mut(&call.line).ok_or(Rejection::UnknownLine)?;
         if [None, Some(line.notices)].contains(&call.number) {
             let called = call.reached.then_some(self.moment);
-            line.follow_up.0 = Some(NoticeFollowUp { called, ..line.follow_up() });
+            line.follow_up = Some(NoticeFollowUp { called, ..line.follow_up() });
         }
         Ok(())
     }

@@ -6,9 +6,9 @@ use ledger::limits::{
     STUDY_REVIEW_SECONDS,
 };
 use ledger::model::{
-    AddedField, AttachmentParent, CommitmentId, DocumentRequest, DocumentSource, FacilityId,
-    FormerReader, Moment, PersonId, Place, ResultHistory, Role, ServiceId, ServiceKind, Specialty,
-    Status, Study, StudyId,
+    AttachmentParent, CommitmentId, DocumentRequest, DocumentSource, FacilityId, FormerReader,
+    Moment, PersonId, Place, ResultHistory, Role, ServiceId, ServiceKind, Specialty, Status, Study,
+    StudyId,
 };
 use ledger::operations::{BookStudy, CancelStudy, CancelVisit, Hold, HoldOrBook, Transfer};
 use ledger::{Done, Limit, Rejection};
@@ -33,7 +33,7 @@ impl Model {
     }
 
     pub(super) fn book_study(&mut self, new: &BookStudy) -> Result<Done, Rejection> {
-        if new.order.0.is_some() && self.author.is_some_and(|it| it.role == Role::Citizen) {
+        if new.order.is_some() && self.author.is_some_and(|it| it.role == Role::Citizen) {
             return Err(Rejection::RoleMissing);
         }
         if new.result_seconds > RESULT_SECONDS_MAX {
@@ -54,7 +54,7 @@ impl Model {
                 return Err(Rejection::OtherPerson);
             }
             Some(old) if old.result.is_some() && new.study.is_none() => {
-                if new.order.0.is_some() {
+                if new.order.is_some() {
                     return Err(Rejection::StudyCompleted);
                 }
                 return self.move_visit(new, person, old.clone());
@@ -90,9 +90,10 @@ impl Model {
             Some(id) if !repeats => id,
             _ => self.care.next_id(0),
         };
-        let order = old.iter().fold(new.order.clone(), |order, old| order.or(&old.order));
+        let order =
+            old.iter().fold(new.order.clone(), |order, old| order.or_else(|| old.order.clone()));
         let (author, origin) =
-            old.map_or((self.author, self.caller.facility.0), |it| (it.author, it.origin));
+            old.map_or((self.author, self.caller.facility), |it| (it.author, it.origin));
         let result_seconds = new.result_seconds;
         let deadline = self.moment.plus_seconds(STUDY_REVIEW_SECONDS);
         let study = Study {
@@ -108,7 +109,7 @@ impl Model {
             result: None,
             deadline,
             visit_service: self.visit_service(new.visit),
-            cancelled: AddedField(None),
+            cancelled: None,
             order,
         };
         self.care.studies.insert(id, study);
@@ -137,18 +138,18 @@ impl Model {
     fn is_over(&self, study: &Study) -> bool {
         study
             .result
-            .map_or(study.cancelled.0.is_some(), |id| self.care.requests[&id].history().closed)
+            .map_or(study.cancelled.is_some(), |id| self.care.requests[&id].history().closed)
     }
 
     pub(crate) fn may_repeat(&self, study: &Study) -> bool {
         self.level.0 >= 11
-            && study.cancelled.0.is_none()
+            && study.cancelled.is_none()
             && self.live(study.booking).is_none()
             && study.result.is_some_and(|id| self.care.requests[&id].declined)
     }
 
-    fn visit_service(&self, place: Place) -> AddedField<ServiceId> {
-        AddedField(if self.level.0 >= 10 { self.service_of(place) } else { None })
+    fn visit_service(&self, place: Place) -> Option<ServiceId> {
+        if self.level.0 >= 10 { self.service_of(place) } else { None }
     }
 
     /// Whether a consultation needs a result that is not due until after `start`.
@@ -216,7 +217,7 @@ impl Model {
                 if self.level.0 >= 10 && (result.is_fetched() || result.history().superseded > 0) {
                     let facility = result.reader;
                     let version = if result.is_fetched() { result.answered() } else { None };
-                    let former = &mut result.history.0.get_or_insert_default().former_readers;
+                    let former = &mut result.history.get_or_insert_default().former_readers;
                     former.retain(|it| it.facility != facility);
                     former.push(FormerReader { facility, version });
                     if former.len() > DOCUMENT_READERS_MAX {
@@ -234,7 +235,7 @@ impl Model {
                     envelope => *envelope = None,
                 }
                 let reopen = |old| ResultHistory { closed: false, received: None, ..old };
-                result.history.0 = result.history.0.take().map(reopen);
+                result.history = result.history.take().map(reopen);
             }
             if !result.is_fetched() {
                 result.deadline = result.deadline.max(start.plus_seconds(RESULT_RETENTION_SECONDS));
@@ -263,8 +264,8 @@ impl Model {
                 commitment,
                 candidates: vec![place],
                 arrival_seconds: 0,
-                routes: AddedField(None),
-                options: AddedField(None),
+                routes: None,
+                options: None,
             })?,
             (None, None) => {
                 self.hold(&Hold::with_defaults(vec![place], HoldOrBook::Book, Some(person)))?
@@ -276,7 +277,7 @@ impl Model {
     pub(super) fn cancel_study(&mut self, operation: &CancelStudy) -> Result<(), Rejection> {
         let mut after = self.clone();
         let study = after.care.studies.remove(&operation.study).ok_or(Rejection::UnknownStudy)?;
-        if study.cancelled.0.is_some() {
+        if study.cancelled.is_some() {
             return Err(Rejection::UnknownStudy);
         } else if study.result.is_some() && !self.may_repeat(&study) {
             return Err(Rejection::StudyCompleted);
@@ -295,7 +296,7 @@ impl Model {
 
     fn keep_cancelled(&mut self, id: StudyId, study: Study) {
         if self.level.0 >= 10 {
-            let cancelled = AddedField(Some(self.moment));
+            let cancelled = Some(self.moment);
             let deadline = self.moment.plus_seconds(STUDY_REVIEW_SECONDS);
             self.care.studies.insert(id, Study { deadline, cancelled, ..study });
         }
@@ -314,7 +315,7 @@ impl Model {
             {
                 study.booking = new;
                 study.performer = facility;
-                study.cancelled = AddedField(None);
+                study.cancelled = None;
             } else if study.visit == old && (self.level.0 < 10 || is_consultation) {
                 study.visit_service = visit_service;
                 study.visit = new;
@@ -352,7 +353,7 @@ impl Model {
             deadline: due.max(visit).plus_seconds(RESULT_RETENTION_SECONDS),
             declined: false,
             envelope: None,
-            history: AddedField(history),
+            history,
         };
         let result = study.result.unwrap_or_else(|| self.care.next_id(3));
         self.care.requests.insert(result, request);
@@ -372,7 +373,7 @@ impl Model {
                 study.result = None;
             }
         }
-        self.care.studies.insert(id, Study { cancelled: AddedField(None), ..study });
+        self.care.studies.insert(id, Study { cancelled: None, ..study });
     }
 
     pub(super) fn on_study_due(&mut self, id: StudyId) {
@@ -380,7 +381,7 @@ impl Model {
             .care
             .studies
             .remove(&id)
-            .filter(|it| it.cancelled.0.is_none() || it.result.is_some())
+            .filter(|it| it.cancelled.is_none() || it.result.is_some())
         else {
             return;
         };
@@ -388,7 +389,7 @@ impl Model {
             && self
                 .commitments
                 .get(&study.visit)
-                .is_some_and(|it| it.extras.cancelled_visit.0.is_some());
+                .is_some_and(|it| it.extras.cancelled_visit.is_some());
         if is_restorable
             || study.result.is_some()
             || self.live(study.booking).or(self.live(study.visit)).is_some()

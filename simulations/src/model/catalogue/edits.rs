@@ -24,24 +24,24 @@ impl Model {
             new.edited = EditedFields::NONE;
         }
 
-        let telephone = edit.telephone.or(new.profile.telephone.0.take());
-        new.profile.telephone.0 = telephone.filter(|text| !text.is_empty());
-        let address = edit.address.or(new.profile.address.0.take());
-        new.profile.address.0 = address.filter(|text| !text.is_empty());
+        let telephone = edit.telephone.or(new.profile.telephone.take());
+        new.profile.telephone = telephone.filter(|text| !text.is_empty());
+        let address = edit.address.or(new.profile.address.take());
+        new.profile.address = address.filter(|text| !text.is_empty());
         if edit.capabilities.is_some() {
-            new.profile.capabilities.0 = edit.capabilities.filter(|all| !all.declared.is_empty());
+            new.profile.capabilities = edit.capabilities.filter(|all| !all.declared.is_empty());
         }
 
         if new.profile.telephone != old.profile.telephone {
-            self.check_edit(operation.expected.0, old.edited.telephone)?;
+            self.check_edit(operation.expected, old.edited.telephone)?;
             new.edited.telephone = Some(self.revision);
         }
         if new.profile.address != old.profile.address {
-            self.check_edit(operation.expected.0, old.edited.address)?;
+            self.check_edit(operation.expected, old.edited.address)?;
             new.edited.address = Some(self.revision);
         }
         if new.profile.capabilities != old.profile.capabilities {
-            self.check_edit(operation.expected.0, old.edited.capabilities)?;
+            self.check_edit(operation.expected, old.edited.capabilities)?;
             new.edited.capabilities = Some(self.revision);
         }
 

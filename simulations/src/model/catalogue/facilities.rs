@@ -5,8 +5,8 @@ use ledger::limits::{
     ALIASES_PER_FACILITY_MAX, BEDS_PER_SERVICE_MAX, FACILITIES_MAX, SERVICES_PER_FACILITY_MAX,
 };
 use ledger::model::{
-    AddedField, Alias, Clues, EditedFields, FacilityId, FacilityProfile, FacilityStatus, Intake,
-    Moment, Registered, ServiceId, ServiceKind, Unreliability,
+    Alias, Clues, EditedFields, FacilityId, FacilityProfile, FacilityStatus, Intake, Moment,
+    Registered, ServiceId, ServiceKind, Unreliability,
 };
 use ledger::operations::{PutFacility, PutService};
 use ledger::{Done, Limit, Rejection};
@@ -114,13 +114,16 @@ impl Model {
     fn update_record(&self, record: &mut Facility, operation: &PutFacility) {
         let before = record.clues;
         let stored = record.profile.clone();
-        let telephone = operation.profile.telephone.0.clone().or(record.profile.telephone.0.take());
-        let address =
-            AddedField(operation.profile.address.0.clone().or(record.profile.address.0.take()));
+        let telephone = operation.profile.telephone.clone().or(record.profile.telephone.take());
+        let address = operation.profile.address.clone().or(record.profile.address.take());
         record.profile = FacilityProfile {
-            telephone: AddedField(telephone),
+            telephone,
             address,
-            capabilities: operation.profile.capabilities.clone().or(&record.profile.capabilities),
+            capabilities: operation
+                .profile
+                .capabilities
+                .clone()
+                .or_else(|| record.profile.capabilities.clone()),
             ..operation.profile.clone()
         };
         if record.edited.telephone.is_some() {

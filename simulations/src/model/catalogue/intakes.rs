@@ -19,16 +19,16 @@ impl Model {
         if reserved > 0 && service.ward.is_none() {
             return Err(Rejection::WrongKind);
         }
-        if operation.intake.order_required.0 == Some(true) && service.ward.is_some() {
+        if operation.intake.order_required == Some(true) && service.ward.is_some() {
             return Err(Rejection::WrongKind);
         }
         if reserved > BEDS_PER_SERVICE_MAX {
             return Err(Rejection::OutOfBounds { bound: Limit::Beds });
         }
-        self.check_edit(operation.expected.0, service.intake_changed)?;
+        self.check_edit(operation.expected, service.intake_changed)?;
 
         let mut intake = operation.intake;
-        if intake.order_required.0.is_none() {
+        if intake.order_required.is_none() {
             intake.order_required = before.order_required;
         }
         if before != intake {
@@ -54,9 +54,9 @@ impl Model {
             return Err(Rejection::WrongKind);
         }
 
-        if service.profile.preparation.0 != operation.text {
+        if service.profile.preparation != operation.text {
             self.services.entry(operation.service).and_modify(|existing| {
-                existing.profile.preparation.0.clone_from(&operation.text);
+                existing.profile.preparation.clone_from(&operation.text);
             });
             self.catalogue_revision = self.revision;
         }
@@ -65,7 +65,7 @@ impl Model {
 
     /// Whether the caller is not staff, and the service requires a doctor's order.
     pub(crate) fn needs_doctors_order(&self, id: ServiceId) -> bool {
-        self.booker().is_public && self.services[&id].intake.order_required.0 == Some(true)
+        self.booker().is_public && self.services[&id].intake.order_required == Some(true)
     }
 
     /// Rejects slots that need an order, unless the booking that moves had one for their kind.

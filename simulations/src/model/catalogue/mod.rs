@@ -118,16 +118,16 @@ impl Model {
         }
         let existing = self.institutions.get(&operation.code);
         let mut updated = operation.institution.clone();
-        updated.changed.0 = existing.and_then(|existing| existing.changed.0);
-        self.check_edit(operation.expected.0, updated.changed.0)?;
-        if updated.holidays.0.is_none() {
-            updated.holidays.0 = existing.and_then(|existing| existing.holidays.0.clone());
+        updated.changed = existing.and_then(|existing| existing.changed);
+        self.check_edit(operation.expected, updated.changed)?;
+        if updated.holidays.is_none() {
+            updated.holidays = existing.and_then(|existing| existing.holidays.clone());
         }
         if existing.is_none() && self.institutions.len() == INSTITUTIONS_MAX {
             return Err(Rejection::CatalogueFull { bound: Limit::Institutions });
         }
         if existing != Some(&updated) {
-            updated.changed.0 = (self.level.0 >= 11).then_some(self.revision);
+            updated.changed = (self.level.0 >= 11).then_some(self.revision);
             self.institutions.insert(operation.code, updated);
             self.catalogue_revision = self.revision;
         }

@@ -189,8 +189,8 @@ impl Model {
     }
 
     pub(crate) fn primary_treatment(&self, need: &Need) -> Option<Treatment> {
-        let pathway = need.pathway.0?;
-        let table = self.policy()?.1.pathways.0.as_deref().cloned().unwrap_or_default();
+        let pathway = need.pathway?;
+        let table = self.policy()?.1.pathways.as_deref().cloned().unwrap_or_default();
         let rule = match table.rules.iter().find(|rule| rule.pathway == pathway) {
             Some(rule) => *rule,
             None if self.level.0 < 13 || table.disabled().contains(&pathway) => return None,
@@ -198,7 +198,7 @@ impl Model {
         };
         let mut treatment = rule.treatment(TreatmentTier::Primary);
         treatment.capabilities = rule.pathway.adapt_primary(rule.primary, need.traits().preferred);
-        if let (Some(_), Some(seconds)) = (need.onset.0, rule.onset_limit_seconds.0) {
+        if let (Some(_), Some(seconds)) = (need.onset, rule.onset_limit_seconds) {
             treatment.limit_seconds = seconds;
         }
         Some(treatment)
@@ -211,7 +211,7 @@ impl Model {
             .into_iter()
             .flat_map(CapabilitySet::iter);
         needed.all(|capability| {
-            let Some(all) = &facility.profile.capabilities.0 else { return false };
+            let Some(all) = &facility.profile.capabilities else { return false };
             let mut declared =
                 all.declared.iter().filter(|it| all.is_within_hours(it, self.moment));
             let target = SuspensionTarget::Capability(capability);

@@ -48,7 +48,7 @@ impl Value {
     fn normalized(&self) -> Self {
         let mut value = self.clone();
         if let Self::Institution(institution) = &mut value {
-            institution.holidays.0.get_or_insert_default();
+            institution.holidays.get_or_insert_default();
         }
         value
     }
@@ -128,7 +128,7 @@ impl Model {
                 self.update_escalations_at(facility);
             }
             (UndoSubject::InstitutionRecord { institution }, Value::Institution(mut record)) => {
-                record.changed.0 = Some(self.revision);
+                record.changed = Some(self.revision);
                 self.institutions.insert(institution, record);
                 self.catalogue_revision = self.revision;
             }

@@ -8,9 +8,9 @@ mod undo;
 use super::{Agenda, Model};
 use ledger::limits::{IMPORT_PAUSE_SECONDS_MAX, IMPORT_SECONDS_MAX, UNDO_SECONDS};
 use ledger::model::{
-    AddedField, Affiliation, ChangeKind, CodeSet, FacilityClosing, FacilityId, FacilityProfile,
-    Institution, Medicine, Moment, PersonId, Policy, RecentChange, Registered, Revision, Schedule,
-    ServiceId, Timetable, UndoOrigin, UndoSubject,
+    Affiliation, ChangeKind, CodeSet, FacilityClosing, FacilityId, FacilityProfile, Institution,
+    Medicine, Moment, PersonId, Policy, RecentChange, Registered, Revision, Schedule, ServiceId,
+    Timetable, UndoOrigin, UndoSubject,
 };
 use ledger::operations::PutFacility;
 use ledger::{Done, Operation, Rejection};
@@ -329,8 +329,8 @@ impl Model {
             restored: 0,
             lost: 0,
             cursor: None,
-            origin: AddedField(origin),
-            progress: AddedField(None),
+            origin,
+            progress: None,
         };
         let change =
             self.changes.all.entry(id).or_insert(Change { record, steps: BTreeMap::new() });
@@ -357,8 +357,8 @@ impl Model {
     pub(super) fn install_policy(&mut self, policy: Policy) {
         let forever = |days: Option<u16>| days.filter(|days| *days > 0).map_or(u32::MAX, u32::from);
         let retains_less = self.policies.last().is_some_and(|old| {
-            policy.details_days.0 < old.details_days.0
-                || forever(policy.ended_consent_days.0) < forever(old.ended_consent_days.0)
+            policy.details_days < old.details_days
+                || forever(policy.ended_consent_days) < forever(old.ended_consent_days)
                 || forever(Some(policy.journal_days.0)) < forever(Some(old.journal_days.0))
         });
         if retains_less && self.level.0 >= 11 {

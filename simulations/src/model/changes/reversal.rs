@@ -41,7 +41,7 @@ impl Model {
         if let UndoSubject::ClosedService { service } = subject {
             let record = &self.services[&service];
             let institution = self.facilities[&record.facility].profile.institution;
-            let is_changed = self.institutions[&institution].changed.0 > Some(step.revision);
+            let is_changed = self.institutions[&institution].changed > Some(step.revision);
             outdated.extend((record.timetable.is_some() && is_changed).then_some(service));
         }
         progress.has_restored = true;

@@ -33,7 +33,7 @@ impl Model {
 
         let is_reversible = self.level.0 >= 12;
         let mut progress =
-            change.record.progress.0.unwrap_or(UndoProgress { undo: None, has_restored: false });
+            change.record.progress.unwrap_or(UndoProgress { undo: None, has_restored: false });
         let rest: Vec<_> =
             change.steps.iter().filter(|(it, _)| Some(**it) >= change.record.cursor).collect();
         let records = rest.iter().take_while(|(subject, _)| !subject.is_clinic()).count();
@@ -63,7 +63,7 @@ impl Model {
             stored.record.cursor = Some(UndoSubject::ActivePolicy);
             progress.has_restored = false;
         }
-        stored.record.progress.0 = stored.record.cursor.filter(|_| is_reversible).map(|_| progress);
+        stored.record.progress = stored.record.cursor.filter(|_| is_reversible).map(|_| progress);
         Ok(Done::Empty)
     }
 
@@ -98,8 +98,8 @@ impl Model {
                 self.install_policy(self.policies[old].clone());
             }
             (Subject::InstitutionRecord { institution }, Value::Institution(mut record), _) => {
-                record.holidays.0.get_or_insert_default();
-                record.changed.0 = Some(self.revision);
+                record.holidays.get_or_insert_default();
+                record.changed = Some(self.revision);
                 self.institutions.insert(institution, record);
                 self.catalogue_revision = self.revision;
             }
@@ -289,7 +289,7 @@ impl Model {
     fn is_service_unused(&self, id: ServiceId) -> bool {
         let service = &self.services[&id];
         let is_configured = service.intake_changed.is_some()
-            || service.profile.preparation.0.is_some()
+            || service.profile.preparation.is_some()
             || service
                 .ward
                 .as_ref()

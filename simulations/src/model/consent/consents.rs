@@ -8,8 +8,8 @@ use ledger::limits::{
     SCOPE_INSTITUTIONS_MAX,
 };
 use ledger::model::{
-    Action, AddedField, Basis, BasisKind, Consent, ConsentId, ConsentRequest, ConsentRequestId,
-    Evidence, Moment, PersonId, Purposes, Scope, Status,
+    Action, Basis, BasisKind, Consent, ConsentId, ConsentRequest, ConsentRequestId, Evidence,
+    Moment, PersonId, Purposes, Scope, Status,
 };
 use ledger::operations::{AnswerConsentRequest, ConsentAnswer, GrantConsent};
 use ledger::{Done, Limit, Rejection};
@@ -46,7 +46,7 @@ impl Model {
             granted: self.moment,
             revoked: Moment::ZERO,
             attestation: self.attestation(operation.evidence),
-            dispute: AddedField(None),
+            dispute: None,
             proxy: self.consent_proxy(),
         };
         let id = self.insert_consent(consent)?;
@@ -86,13 +86,13 @@ impl Model {
     }
 
     fn may_evict_consent(&self, id: ConsentId) -> bool {
-        self.consents[&id].dispute.0.is_none_or(|dispute| dispute.closed.is_some())
+        self.consents[&id].dispute.is_none_or(|dispute| dispute.closed.is_some())
             && self.commitments_on_basis(BasisKind::Consent, id.0).is_empty()
     }
 
     fn sweep_consents(&mut self) {
         let all: Option<Vec<u16>> =
-            self.retaining_policies().map(|policy| policy.ended_consent_days.0).collect();
+            self.retaining_policies().map(|policy| policy.ended_consent_days).collect();
         let Some(days) = all.into_iter().flatten().max() else { return };
         let rest = self.consents.range(ConsentId(self.consent_sweep.unwrap_or(0))..);
         let swept: Vec<_> = rest.map(|(id, _)| *id).take(CONSENTS_SWEPT_PER_GRANT).collect();
@@ -195,7 +195,7 @@ impl Model {
             granted: self.moment,
             revoked: Moment::ZERO,
             attestation: self.attestation(operation.evidence),
-            dispute: AddedField(None),
+            dispute: None,
             proxy: self.consent_proxy(),
         })?;
 
@@ -207,7 +207,7 @@ impl Model {
                 continue;
             }
             let answer = Basis { kind: BasisKind::Consent, reference: consent.0, policy: None };
-            let lawful = match operation.evidence.0 {
+            let lawful = match operation.evidence {
                 Some(Evidence::StaffStatement) => {
                     self.recheck_basis_from(id, Action::Hold, Some(answer))
                 }

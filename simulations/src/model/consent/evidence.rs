@@ -4,8 +4,8 @@
 use super::legal_basis::AccessRequest;
 use crate::model::Model;
 use ledger::model::{
-    Action, AddedField, Attestation, Basis, BasisKind, CitizenSession, Consent, ConsentDispute,
-    ConsentId, Ending, Evidence, Moment, Purpose, Role,
+    Action, Attestation, Basis, BasisKind, CitizenSession, Consent, ConsentDispute, ConsentId,
+    Ending, Evidence, Moment, Purpose, Role,
 };
 use ledger::operations::{CloseConsentDispute, CountersignConsent, DisputeConsent};
 use ledger::{Done, Rejection};
@@ -13,7 +13,7 @@ use ledger::{Done, Rejection};
 /// Returns the consent's attestation (the record of its evidence) if the only evidence is one staff
 /// member's statement that the patient consented, which no second person has countersigned.
 pub(crate) fn unconfirmed_staff_statement(consent: &Consent) -> Option<Attestation> {
-    let statement = consent.attestation.0.filter(|item| item.evidence == Evidence::StaffStatement);
+    let statement = consent.attestation.filter(|item| item.evidence == Evidence::StaffStatement);
     statement.filter(|statement| statement.countersigned_by.is_none())
 }
 
@@ -24,34 +24,28 @@ pub(crate) fn already_relies_on_consent(access: &AccessRequest, id: ConsentId) -
 }
 
 impl Model {
-    pub(crate) fn attestation(&self, evidence: AddedField<Evidence>) -> AddedField<Attestation> {
-        let (Some(evidence), Some(recorded_by)) = (evidence.0, self.author) else {
-            return AddedField(None);
+    pub(crate) fn attestation(&self, evidence: Option<Evidence>) -> Option<Attestation> {
+        let (Some(evidence), Some(recorded_by)) = (evidence, self.author) else {
+            return None;
         };
-        let (recorded_by, facility) = match self.caller.session.0 {
+        let (recorded_by, facility) = match self.caller.session {
             Some(CitizenSession::AtCounter { clerk, facility }) => (clerk, facility),
-            _ => (recorded_by, self.caller.facility.0),
+            _ => (recorded_by, self.caller.facility),
         };
         let countersigned_by = None;
-        AddedField(Some(Attestation {
-            evidence,
-            recorded_by,
-            facility,
-            countersigned_by,
-            used: false,
-        }))
+        Some(Attestation { evidence, recorded_by, facility, countersigned_by, used: false })
     }
 
     pub(crate) fn has_sufficient_evidence(&self, id: ConsentId, access: &AccessRequest) -> bool {
         let consent = &self.consents[&id];
         let books = matches!(access.purpose, Purpose::Booking | Purpose::Teleconsultation);
-        if !books && consent.proxy.0.as_ref().is_some_and(|it| it.sole_witness.is_some()) {
+        if !books && consent.proxy.as_ref().is_some_and(|it| it.sole_witness.is_some()) {
             return false;
         }
-        if consent.attestation.0.is_none_or(|item| item.evidence != Evidence::StaffStatement) {
+        if consent.attestation.is_none_or(|item| item.evidence != Evidence::StaffStatement) {
             return true;
         }
-        let rules = self.policies.last().and_then(|policy| policy.evidence.0);
+        let rules = self.policies.last().and_then(|policy| policy.evidence);
         let alone = rules.map_or(books, |rules| rules.staff_statement.has(access.purpose));
         let Some(statement) = unconfirmed_staff_statement(consent) else {
             return alone || rules.is_none_or(|rules| rules.countersigned.has(access.purpose));
@@ -74,7 +68,7 @@ impl Model {
         if let Some(consent) = consent
             && let Some(statement) = unconfirmed_staff_statement(consent)
         {
-            consent.attestation.0 = Some(Attestation { used: true, ..statement });
+            consent.attestation = Some(Attestation { used: true, ..statement });
         }
     }
 
@@ -95,7 +89,7 @@ impl Model {
                 return Err(Rejection::SameOfficer);
             }
             let signed = Attestation { countersigned_by: Some(signer), ..statement };
-            self.consents.entry(operation.consent).and_modify(|it| it.attestation.0 = Some(signed));
+            self.consents.entry(operation.consent).and_modify(|it| it.attestation = Some(signed));
         }
         Ok(Done::Empty)
     }
@@ -110,7 +104,7 @@ impl Model {
         self.check_acts_for(Some(consent.person), &[])?;
 
         let was_revoked = consent.revoked != Moment::ZERO;
-        consent.dispute.0.get_or_insert(ConsentDispute { opened: self.moment, closed: None });
+        consent.dispute.get_or_insert(ConsentDispute { opened: self.moment, closed: None });
         consent.revoked = if was_revoked { consent.revoked } else { self.moment };
         self.consents.insert(operation.consent, consent);
         Ok(if was_revoked {
@@ -127,7 +121,7 @@ impl Model {
     ) -> Result<Done, Rejection> {
         self.author.filter(|author| author.role == Role::Auditor).ok_or(Rejection::RoleMissing)?;
         let consent = self.consents.get_mut(&operation.consent);
-        let dispute = consent.and_then(|consent| consent.dispute.0.as_mut());
+        let dispute = consent.and_then(|consent| consent.dispute.as_mut());
         dispute.ok_or(Rejection::UnknownConsent)?.closed.get_or_insert(self.moment);
         Ok(Done::Empty)
     }

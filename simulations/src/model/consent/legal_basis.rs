@@ -99,7 +99,7 @@ impl Model {
     ) -> AccessRequest {
         let commitment = &self.commitments[&id];
         let access = self.access_request(commitment.place, action, commitment.arrival_seconds);
-        let visits = commitment.extras.modality.0 == Some(Modality::InPerson);
+        let visits = commitment.extras.modality == Some(Modality::InPerson);
         if visits { AccessRequest { purpose: Purpose::Booking, ..access } } else { access }
     }
 

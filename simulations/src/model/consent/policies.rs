@@ -33,8 +33,8 @@ impl Model {
         }
 
         let mut policy = operation.policy.clone();
-        if policy.enforce_jobs.0.is_none() {
-            policy.enforce_jobs.0 = self.policies.last().and_then(|last| last.enforce_jobs.0);
+        if policy.enforce_jobs.is_none() {
+            policy.enforce_jobs = self.policies.last().and_then(|last| last.enforce_jobs);
         }
         self.install_policy(policy);
         Ok(Done::Policy(PolicyVersion(current.map_or(0, |version| version.0) + 1)))
@@ -90,7 +90,7 @@ impl Model {
 fn policy_violation(policy: &Policy) -> Option<Limit> {
     let mut times = [policy.answer_seconds, policy.decide_seconds, policy.justify_seconds]
         .into_iter()
-        .chain(policy.overdue_seconds.0);
+        .chain(policy.overdue_seconds);
     if policy.rules.len() > POLICY_RULES_MAX || policy.rules.iter().any(is_rule_invalid) {
         Some(Limit::Rules)
     } else if policy.cohorts.len() > COHORTS_MAX
@@ -104,7 +104,7 @@ fn policy_violation(policy: &Policy) -> Option<Limit> {
     } else {
         let days = (policy.credential_days < 1).then_some(Limit::CredentialDays);
         let details =
-            policy.details_days.0.filter(|days| *days < 1 || *days > DETAILS_RETENTION_DAYS_MAX);
+            policy.details_days.filter(|days| *days < 1 || *days > DETAILS_RETENTION_DAYS_MAX);
         let days = days.or(details.map(|_| Limit::DetailsDays));
         days.or_else(|| {
             are_referral_times_invalid(&policy.referral).then_some(Limit::ReferralTimes)
@@ -126,12 +126,12 @@ fn are_referral_times_invalid(times: &ReferralTimes) -> bool {
         || times.institutions.len() > REFERRAL_INSTITUTIONS_MAX
         || codes.into_iter().any(|pair| pair[0].institution >= pair[1].institution)
         || times.answer.0.iter().any(|s| *s < HOLD_SECONDS_MIN || *s > HOLD_SECONDS_MAX)
-        || times.routine_working_days.0.is_some_and(|days| days == 0 || days > 15)
+        || times.routine_working_days.is_some_and(|days| days == 0 || days > 15)
         || times.invitations == 0
         || usize::from(times.invitations) > INVITATIONS_MAX
         || ends.iter().any(|s| *s < POLICY_TIMEOUT_SECONDS_MIN || *s > POLICY_TIMEOUT_SECONDS_MAX)
-        || times.search_radius.0.is_some_and(|reach| is_search_radius_invalid(&reach))
-        || times.overcapacity.0.as_ref().is_some_and(|overcapacity| {
+        || times.search_radius.is_some_and(|reach| is_search_radius_invalid(&reach))
+        || times.overcapacity.as_ref().is_some_and(|overcapacity| {
             let beds = overcapacity.beds == 0 || overcapacity.beds > BEDS_PER_SERVICE_MAX;
             beds || overcapacity.extra_travel_seconds > RADIUS_SECONDS_MAX
                 || overcapacity.reason.is_empty()

@@ -3,9 +3,9 @@
 use crate::model::Model;
 use ledger::limits::IDENTITY_PROPOSAL_SECONDS;
 use ledger::model::{
-    AddedField, BasisKind, CalendarOwner, Consent, ConsentProxy, DetailField, Disposition,
-    IdentityChange, IdentityProposal, Moment, PersonId, PersonStatus, Representation,
-    RepresentationKind, Role, Witnesses,
+    BasisKind, CalendarOwner, Consent, ConsentProxy, DetailField, Disposition, IdentityChange,
+    IdentityProposal, Moment, PersonId, PersonStatus, Representation, RepresentationKind, Role,
+    Witnesses,
 };
 use std::sync::Arc;
 
@@ -21,7 +21,7 @@ impl Model {
         }
 
         let expires = self.moment.plus_seconds(IDENTITY_PROPOSAL_SECONDS);
-        let facility = AddedField(self.caller.facility.0.filter(|_| self.level.0 >= 12));
+        let facility = self.caller.facility.filter(|_| self.level.0 >= 12);
         let proposal = IdentityProposal { change, author, expires, facility };
         self.change_person(person, |record| record.proposal = Some(proposal));
         true
@@ -30,7 +30,7 @@ impl Model {
     pub(super) fn with_witnesses(&self, mut new: Representation) -> Representation {
         let Some(author) = self.author.filter(|_| self.level.0 >= 11) else { return new };
         let operator = Some(author).filter(|it| it.role == Role::Operator);
-        new.witnesses.0 = Some(Witnesses { recorded_by: author, confirmed_by: operator });
+        new.witnesses = Some(Witnesses { recorded_by: author, confirmed_by: operator });
 
         let Some(old) = self
             .representation(new.person, new.representative)
@@ -38,9 +38,9 @@ impl Model {
         else {
             return new;
         };
-        if let Some(Witnesses { recorded_by, confirmed_by: None }) = old.witnesses.0 {
+        if let Some(Witnesses { recorded_by, confirmed_by: None }) = old.witnesses {
             if !self.may_be_same_person(recorded_by, author) {
-                new.witnesses.0 = Some(Witnesses { recorded_by, confirmed_by: Some(author) });
+                new.witnesses = Some(Witnesses { recorded_by, confirmed_by: Some(author) });
                 new.until = new.until.min(old.until);
             }
         } else if new.until <= old.until {
@@ -49,17 +49,17 @@ impl Model {
         new
     }
 
-    pub(crate) fn consent_proxy(&self) -> AddedField<Arc<ConsentProxy>> {
-        let pair = self.caller.person.0.zip(self.caller.representative.0);
+    pub(crate) fn consent_proxy(&self) -> Option<Arc<ConsentProxy>> {
+        let pair = self.caller.person.zip(self.caller.representative);
         let item = pair.and_then(|(person, agent)| self.representation(person, agent));
-        AddedField(item.filter(|_| self.level.0 >= 11).map(|item| {
+        item.filter(|_| self.level.0 >= 11).map(|item| {
             let sole_witness = item.sole_witness();
             Arc::new(ConsentProxy { representative: item.representative, sole_witness })
-        }))
+        })
     }
 
     pub(super) fn proxy_of(&self, consent: &Consent) -> Option<PersonId> {
-        self.resolve_person(consent.proxy.0.as_ref()?.representative).ok()
+        self.resolve_person(consent.proxy.as_ref()?.representative).ok()
     }
 
     /// Fits a representative's consents to the representation that was just recorded.
@@ -73,7 +73,7 @@ impl Model {
             let is_active = consent.person == new.person && consent.revoked == Moment::ZERO;
             if is_active && new.is_confirmed() && self.proxy_of(&consent) == Some(representative) {
                 let proxy = ConsentProxy { representative, sole_witness: None };
-                consent.proxy.0 = Some(Arc::new(proxy));
+                consent.proxy = Some(Arc::new(proxy));
                 self.consents.insert(id, consent);
             }
         }

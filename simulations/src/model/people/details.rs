@@ -4,7 +4,7 @@ use crate::model::Model;
 use crate::model::bookings::commitments::find_commitment;
 use ledger::limits::{DISCLOSURES_MAX, EXPIRIES_PER_ENTRY_MAX};
 use ledger::model::{
-    AddedField, CalendarOwner, Case, CaseSummary, CitizenSession, Detail, DetailField, Encrypted,
+    CalendarOwner, Case, CaseSummary, CitizenSession, Detail, DetailField, Encrypted,
     InitialSummary, Moment, PackedDetails, PersonDetails, PersonId, ReasonStub, Role, Sealed,
 };
 use ledger::operations::{PutDetails, PutSummary, RecordDisclosures, RewrapDetail, VerifyPhone};
@@ -23,7 +23,7 @@ impl Model {
     }
 
     pub(crate) fn retention_days(&self) -> Result<u16, Rejection> {
-        let days = self.policies.last().and_then(|policy| policy.details_days.0);
+        let days = self.policies.last().and_then(|policy| policy.details_days);
         days.ok_or(Rejection::DetailsDisabled)
     }
 
@@ -36,11 +36,10 @@ impl Model {
         let phone = DetailField::Phone;
         let is_same_phone = self.stored_fields(person).get(&phone) == fields.get(&phone);
         let former = self.details.remove(&person);
-        let registrations = AddedField(former.as_ref().and_then(|it| it.registrations.0.clone()));
+        let registrations = former.as_ref().and_then(|it| it.registrations.clone());
         let verified = former.filter(|former| is_same_phone && former.phone_verified);
         let phone_verified = verified.is_some();
-        let phone_attestation =
-            verified.map_or(AddedField(None), |former| former.phone_attestation);
+        let phone_attestation = verified.and_then(|former| former.phone_attestation);
         let fields: Vec<_> =
             fields.into_iter().map(|(field, value)| Detail { field, value }).collect();
         let fields = PackedDetails::new(&fields);
@@ -91,14 +90,14 @@ impl Model {
             }
             for (&code, record) in self.sign_in_codes.iter_mut().filter(|it| it.1.person == person)
             {
-                let is_caller = self.caller.session.0 == Some(CitizenSession::ByPhone { code });
-                record.changed_phone.0 = is_caller.then_some(true);
+                let is_caller = self.caller.session == Some(CitizenSession::ByPhone { code });
+                record.changed_phone = is_caller.then_some(true);
             }
         }
         let is_corrected =
             after.get(&DetailField::BirthDate) != before.get(&DetailField::BirthDate);
         self.store_fields(person, after);
-        if let Some(age) = operation.age.0.filter(|_| is_corrected) {
+        if let Some(age) = operation.age.filter(|_| is_corrected) {
             self.correct_cases_of(person, age);
         }
         Ok(Done::Person(person))
@@ -115,7 +114,7 @@ impl Model {
             _ => return Err(Rejection::PhoneChanged),
         };
         details.phone_verified = true;
-        details.phone_attestation = AddedField(operation.attestation.0.map(Into::into));
+        details.phone_attestation = operation.attestation.map(Into::into);
         details.last_used = self.moment;
         Ok(Done::Person(person))
     }
@@ -157,11 +156,11 @@ impl Model {
         match operation.value.clone() {
             Some(value) => self.summaries.insert(
                 written_for,
-                CaseSummary { person, written_for, value, request: AddedField(None), whole },
+                CaseSummary { person, written_for, value, request: None, whole },
             ),
             None => self.summaries.remove(&written_for),
         };
-        if let Some(age) = operation.age.0 {
+        if let Some(age) = operation.age {
             self.correct_case(operation.case, age);
         }
         Ok(Done::Empty)
@@ -176,15 +175,15 @@ impl Model {
         let person = patient.map(|id| self.resolve_person(id)).transpose();
         if let (Some(summary), Ok(person), Ok(_)) = (summary, person, self.retention_days()) {
             let value = summary.value.clone();
-            let request = AddedField(Some(summary.request));
+            let request = Some(summary.request);
             let whole = self.long_reason(&summary.whole);
             self.summaries
                 .insert(case, CaseSummary { person, written_for: case, value, request, whole });
         }
     }
 
-    fn long_reason(&self, whole: &AddedField<Sealed>) -> AddedField<ReasonStub> {
-        AddedField(whole.0.as_ref().map(|value| ReasonStub::new(self.moment, value)))
+    fn long_reason(&self, whole: &Option<Sealed>) -> Option<ReasonStub> {
+        whole.as_ref().map(|value| ReasonStub::new(self.moment, value))
     }
 
     pub(crate) fn record_disclosures(
@@ -263,7 +262,7 @@ impl Model {
     }
 
     fn retained_days(&self) -> Option<u16> {
-        self.retaining_policies().filter_map(|policy| policy.details_days.0).max()
+        self.retaining_policies().filter_map(|policy| policy.details_days).max()
     }
 
     pub(crate) fn expire_details(&mut self) {

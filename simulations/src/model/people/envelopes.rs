@@ -38,7 +38,7 @@ impl Model {
             return Err(Rejection::PersonMissing);
         }
         self.check_disclosure(operation.commitment)?;
-        if let Some(key) = operation.sealed_to.0 {
+        if let Some(key) = operation.sealed_to {
             let service = self.service_of(booking.place).and_then(|id| self.services.get(&id));
             let facility = service.and_then(|service| self.facilities.get(&service.facility));
             let published = facility.map_or(&[][..], |facility| &facility.envelope_keys);

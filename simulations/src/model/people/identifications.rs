@@ -57,7 +57,7 @@ impl Model {
             let own = self.commitments.values().filter(|it| it.person == Some(casualty));
             own.filter(|it| it.status == Status::Arrived)
                 .filter_map(|it| self.service_of(it.place))
-                .any(|ward| Some(self.services[&ward].facility) == self.caller.facility.0)
+                .any(|ward| Some(self.services[&ward].facility) == self.caller.facility)
         };
         let referrals =
             self.identifications_of(person).into_iter().flat_map(|(_, it)| &it.referrals);

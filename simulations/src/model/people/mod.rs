@@ -144,7 +144,7 @@ impl Model {
         if self.people[&id].links.len() == LINKS_PER_PERSON_MAX {
             return Err(Rejection::OutOfBounds { bound: Limit::Links });
         }
-        if operation.grants_sign_in.0 == Some(true) {
+        if operation.grants_sign_in == Some(true) {
             if self.awaits_colleague(id, IdentityChange::AddCurp { link: operation.link }) {
                 return Ok(Done::Empty);
             }

@@ -25,7 +25,7 @@ impl Model {
         let mut matching = self.valid_representations();
         matching.retain(|item| [item.person, item.representative] == pair);
         matching.into_iter().min_by_key(|item| {
-            (!item.is_confirmed(), item.kind as u8, u16::MAX - item.until.0, item.witnesses.0)
+            (!item.is_confirmed(), item.kind as u8, u16::MAX - item.until.0, item.witnesses)
         })
     }
 
@@ -169,7 +169,7 @@ impl Model {
         if !has_role {
             return Ok(());
         }
-        if let Some(CitizenSession::AtCounter { .. }) = self.caller.session.0
+        if let Some(CitizenSession::AtCounter { .. }) = self.caller.session
             && let Operation::ErasePerson(_)
             | Operation::EndRepresentation(_)
             | Operation::PutCalendar(_)
@@ -179,10 +179,10 @@ impl Model {
         {
             return Err(Rejection::OnlyThePerson);
         }
-        let Some(representative) = self.caller.representative.0 else {
+        let Some(representative) = self.caller.representative else {
             return Ok(());
         };
-        let found = self.caller.person.0.and_then(|id| self.representation(id, representative));
+        let found = self.caller.person.and_then(|id| self.representation(id, representative));
         let representation = found.ok_or(Rejection::NotRepresented)?;
         let may_withdraw = |id| {
             let proxy = self.consents.get(&id).and_then(|consent| self.proxy_of(consent));

@@ -5,7 +5,7 @@ use ledger::limits::{
     CODE_GUESSES_MAX, CODE_PERIOD_SECONDS, CODE_VALID_SECONDS, SIGN_IN_CODE_INTERVAL_SECONDS,
     SIGN_IN_CODES_MAX, SIGN_IN_CODES_PER_PERSON_MAX, SIGN_IN_CODES_PER_PHONE_MAX,
 };
-use ledger::model::{AddedField, SignInCode};
+use ledger::model::SignInCode;
 use ledger::operations::{EnterSignInCode, IssueSignInCode};
 use ledger::{Done, Limit, Rejection};
 
@@ -54,7 +54,7 @@ impl Model {
             issued,
             guesses: 0,
             used_by: None,
-            changed_phone: AddedField(None),
+            changed_phone: None,
         };
         self.sign_in_codes.insert(next, code);
         Ok(Done::Empty)

@@ -8,7 +8,7 @@ use ledger::{Done, Rejection};
 
 /// Returns a referral's acknowledgement while its time limit is running.
 pub(super) fn running(referral: &Referral) -> Option<Acknowledgement> {
-    referral.acknowledgement.0.filter(|it| !it.overdue && it.receipt.is_none())
+    referral.acknowledgement.filter(|it| !it.overdue && it.receipt.is_none())
 }
 
 impl Model {
@@ -27,13 +27,13 @@ impl Model {
         };
         let has_moved = old.pending_booking() != new.pending_booking() || ward(old) != ward(new);
         if !has_moved && self.urgency(old) == self.urgency(new) {
-            return new.acknowledgement.0;
+            return new.acknowledgement;
         }
         let level = self.urgency(new).filter(|level| *level <= self.emergency_threshold())?;
         let seconds = self.referral_times().answer.0[level as usize - 1];
         let due = self.moment.plus_seconds(seconds.into());
         let fresh = Acknowledgement { requested: self.moment, due, overdue: false, receipt: None };
-        let mut kept = new.acknowledgement.0.unwrap_or(fresh);
+        let mut kept = new.acknowledgement.unwrap_or(fresh);
         let is_worse = Some(level) < self.urgency(old);
         if has_moved || is_worse && kept.receipt.is_some() {
             return Some(fresh);
@@ -61,9 +61,9 @@ impl Model {
         if booked != ward || urgency > self.urgency(&referral) {
             return Err(Rejection::ReferralMoved { round: referral.round });
         }
-        if let Some(mut owed) = referral.acknowledgement.0.filter(|it| it.receipt.is_none()) {
+        if let Some(mut owed) = referral.acknowledgement.filter(|it| it.receipt.is_none()) {
             owed.receipt = Some(WardReceipt { author, recorded: self.moment, by_telephone });
-            self.change_referral(id, |referral| referral.acknowledgement.0 = Some(owed));
+            self.change_referral(id, |referral| referral.acknowledgement = Some(owed));
         }
         Ok(self.referral_result(id))
     }

@@ -40,7 +40,7 @@ impl Model {
         let ServiceKind::Bed(bed) = self.services[&ward].profile.kind else { return false };
         bed.area.admits_by_age()
             && bed.age != AgeGroup::Any
-            && booking.extras.corrected_age.0.is_some_and(|age| age != bed.age)
+            && booking.extras.corrected_age.is_some_and(|age| age != bed.age)
     }
 
     fn correct_direct_bed(&mut self, id: CommitmentId, age: AgeGroup) {
@@ -49,7 +49,7 @@ impl Model {
             && matches!(bed.status, Status::Held | Status::Booked)
             && bed.extras.referral.is_none()
         {
-            self.change_commitment(id, |bed| bed.extras.corrected_age.0 = Some(age));
+            self.change_commitment(id, |bed| bed.extras.corrected_age = Some(age));
         }
     }
 

@@ -3,8 +3,8 @@
 use super::STAFF_ROLES;
 use crate::model::Model;
 use ledger::model::{
-    AddedField, BedAlert, CommitmentId, Ending, Need, OfferAnswer, OfferKind, Place, Referral,
-    ReferralId, ServiceId, ServiceKind, Stage, Status,
+    BedAlert, CommitmentId, Ending, Need, OfferAnswer, OfferKind, Place, Referral, ReferralId,
+    ServiceId, ServiceKind, Stage, Status,
 };
 use ledger::operations::{OfferMode, Offering, RedirectReferral, TriageReferral};
 use ledger::{Done, Rejection};
@@ -104,7 +104,7 @@ impl Model {
             return self.watch_alert(referral);
         }
         let booking = referral.pending_booking();
-        let lost = referral.lost_ward.0;
+        let lost = referral.lost_ward;
         let has_changed = lost.is_some() && lost != self.booked_ward(referral);
         let is_later_booking = |other: ReferralId| {
             other > id
@@ -235,7 +235,7 @@ impl Model {
         }
         self.create_offers(id, &offering, &before, &[ward], triage)?;
         self.change_referral(id, |referral| {
-            referral.lost_ward = AddedField(None);
+            referral.lost_ward = None;
             if before.stage == Stage::Departed {
                 referral.stage = Stage::Departed;
             }

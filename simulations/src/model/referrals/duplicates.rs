@@ -3,7 +3,7 @@
 use crate::model::Model;
 use crate::model::bookings::one_bed::is_step_down;
 use ledger::Done;
-use ledger::model::{AddedField, CloseReason, PersonId, Referral, ReferralId, Stage, Triage};
+use ledger::model::{CloseReason, PersonId, Referral, ReferralId, Stage, Triage};
 use ledger::operations::InitialOffering;
 use std::sync::Arc;
 
@@ -78,11 +78,11 @@ impl Model {
                 (primary, first.commitment, &mut first.decision)
                 && (first.need.pathway != request.need.pathway || prefers_more)
             {
-                Arc::make_mut(decision).treatment.0 = primary;
+                Arc::make_mut(decision).treatment = primary;
             }
             if let (Some(_), Some(current), Some(decision)) =
-                (request.need.onset.0, primary, &mut first.decision)
-                && let Some(recorded) = &mut Arc::make_mut(decision).treatment.0
+                (request.need.onset, primary, &mut first.decision)
+                && let Some(recorded) = &mut Arc::make_mut(decision).treatment
             {
                 recorded.limit_seconds = current.limit_seconds;
             }
@@ -95,7 +95,7 @@ impl Model {
             if is_worse {
                 first.triage = request.triage;
                 first.suggested = request.suggested.or(first.suggested);
-                first.triaged_by = AddedField(Some(request.author));
+                first.triaged_by = Some(request.author);
             }
         });
         self.extend_watch(id);

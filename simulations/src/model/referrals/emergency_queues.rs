@@ -12,8 +12,8 @@ use std::sync::Arc;
 pub(crate) fn uses_queues(operation: &Operation) -> bool {
     match operation {
         Operation::SetEmergencyRate(_) => true,
-        Operation::PutPolicy(it) => it.policy.routing.queues.0.is_some(),
-        _ => super::offering_of(operation).is_some_and(|it| it.rerank_within.0.is_some()),
+        Operation::PutPolicy(it) => it.policy.routing.queues.is_some(),
+        _ => super::offering_of(operation).is_some_and(|it| it.rerank_within.is_some()),
     }
 }
 
@@ -21,8 +21,8 @@ pub(crate) fn uses_queues(operation: &Operation) -> bool {
 pub(crate) fn overrides_defaults(operation: &Operation) -> bool {
     let Operation::PutPolicy(PutPolicy { policy, .. }) = operation else { return false };
     let is_flagged = |rule: QueueRule| rule != QueueRule::new(rule.default_rate);
-    policy.routing.queues.0.is_some_and(is_flagged)
-        || policy.pathways.0.as_ref().is_some_and(|table| table.disabled.0.is_some())
+    policy.routing.queues.is_some_and(is_flagged)
+        || policy.pathways.as_ref().is_some_and(|table| table.disabled.is_some())
 }
 
 impl Model {
@@ -49,7 +49,7 @@ impl Model {
         referral: &Referral,
         offering: &Offering,
     ) -> Result<Offering, Rejection> {
-        let Some(max_cost) = offering.rerank_within.0 else { return Ok(offering.clone()) };
+        let Some(max_cost) = offering.rerank_within else { return Ok(offering.clone()) };
         let mut decision = (*offering.decision).clone();
         for row in &mut decision.rows {
             let other_costs = row.cost.saturating_sub(row.wait_seconds);
@@ -71,7 +71,7 @@ impl Model {
 
     /// Returns the rate of a hospital that states none, or `None` if the patient never waits.
     fn default_rate(&self, referral: &Referral) -> Option<u8> {
-        let stated = self.policies.last().map(|policy| policy.routing.queues.0);
+        let stated = self.policies.last().map(|policy| policy.routing.queues);
         let has_defaults = self.level.0 >= 13;
         let rate = match stated {
             Some(Some(rule)) if !rule.is_disabled() => Some(rule.default_rate),
@@ -133,7 +133,7 @@ impl Model {
         let now = self.moment;
         match booking.status {
             Status::Arrived if is_emergency => {
-                extras.arrived.0.filter(|time| now < time.plus_seconds(QUEUE_HISTORY_SECONDS))
+                extras.arrived.filter(|time| now < time.plus_seconds(QUEUE_HISTORY_SECONDS))
             }
             Status::Booked if is_emergency => {
                 (now < expected.plus_seconds(QUEUE_LATE_SECONDS_MAX)).then_some(expected.max(now))

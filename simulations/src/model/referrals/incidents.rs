@@ -5,9 +5,9 @@ use crate::model::Model;
 use crate::model::consent::legal_basis::AccessRequest;
 use ledger::limits::{INCIDENT_PATIENTS_MAX, SUSPENSION_SECONDS_MAX};
 use ledger::model::{
-    Action, AddedField, Author, Basis, CloseReason, CommitmentId, Incident, IncidentId,
-    IncidentMember, IncidentProfile, Need, NeedKind, PersonId, PersonStatus, Referral, ReferralId,
-    Role, Stage, SuspensionReason, SuspensionTarget, Triage,
+    Action, Author, Basis, CloseReason, CommitmentId, Incident, IncidentId, IncidentMember,
+    IncidentProfile, Need, NeedKind, PersonId, PersonStatus, Referral, ReferralId, Role, Stage,
+    SuspensionReason, SuspensionTarget, Triage,
 };
 use ledger::operations::{
     AddIncidentPatients, IdentifyPatient, IncidentTarget, LinkPerson, MergePersons,
@@ -97,7 +97,7 @@ impl Model {
 
     fn ongoing_incident(&self, id: IncidentId, author: Author) -> Result<Incident, Rejection> {
         let incident = self.memberships(id).next().ok_or(Rejection::UnknownIncident)?;
-        let is_office = |id| Some(self.responsible_facility(id)) == self.caller.facility.0;
+        let is_office = |id| Some(self.responsible_facility(id)) == self.caller.facility;
         let is_allowed = author.role != Role::Desk
             || author == incident.coordinator
             || incident.facility.is_some_and(is_office);
@@ -126,7 +126,7 @@ impl Model {
             id: IncidentId(self.next_referral),
             profile: profile.clone(),
             coordinator,
-            facility: profile.evacuated.or(self.caller.facility.0),
+            facility: profile.evacuated.or(self.caller.facility),
             opened: self.moment,
         })
     }
@@ -174,10 +174,10 @@ impl Model {
                 need: Need { near, ..patient.need },
                 triage: Some(patient.triage),
                 suggested: None,
-                known_at: AddedField(None),
+                known_at: None,
                 initial_offering: patient.initial_offering.clone(),
-                summary: AddedField(None),
-                allow_conflict: AddedField(None),
+                summary: None,
+                allow_conflict: None,
             };
             let number = self.memberships(incident.id).count() as u16 + 1;
             let member = Arc::new(IncidentMember { incident: incident.clone(), number });
@@ -185,8 +185,8 @@ impl Model {
             self.next_referral += 1;
             let referral = self.new_referral(&request, author, request.person);
             self.referrals.insert(id, referral);
-            self.change_referral(id, |referral| referral.member.0 = Some(member));
-            if patient.deceased.0 == Some(true) {
+            self.change_referral(id, |referral| referral.member = Some(member));
+            if patient.deceased == Some(true) {
                 self.note_death_effects(patient.person);
                 self.close_referral(id, CloseReason::Died);
                 self.on_death(patient.person);
@@ -215,7 +215,7 @@ impl Model {
         let person = self.wristband_patient(referral).ok_or(Rejection::AlreadyIdentified)?;
         let done = self.give_identity(person, operation)?;
 
-        let stated_age = self.replace_casualty_age(operation.referral, operation.age.0);
+        let stated_age = self.replace_casualty_age(operation.referral, operation.age);
         if stated_age.is_some() {
             self.update_escalation(operation.referral);
         }
@@ -234,7 +234,7 @@ impl Model {
     ) -> Result<Done, Rejection> {
         let status = PersonStatus::Registered;
         let mut after = self.clone();
-        let into = match (operation.identity, operation.register_as.0) {
+        let into = match (operation.identity, operation.register_as) {
             (PatientIdentity::Known(into), _) => into,
             (PatientIdentity::Unregistered(link), Some(into)) => {
                 after.insert_person(into, status, None)?;

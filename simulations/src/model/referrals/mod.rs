@@ -22,8 +22,8 @@ use ledger::limits::{
     URGENT_REFERRALS_PER_PERSON_MAX,
 };
 use ledger::model::{
-    AddedField, Author, Case, CloseReason, CommitmentId, Ending, Feature, Moment, OfferAnswer,
-    PersonId, Referral, ReferralId, Role, Stage, Text, Triage,
+    Author, Case, CloseReason, CommitmentId, Ending, Feature, Moment, OfferAnswer, PersonId,
+    Referral, ReferralId, Role, Stage, Text, Triage,
 };
 use ledger::operations::{
     CloseReferral, Correct, EarlyCloseReason, Offering, ReopenReferral, RequestReferral,
@@ -50,20 +50,20 @@ pub(super) fn offering_of(operation: &Operation) -> Option<&Offering> {
 impl Model {
     /// Decides who has declared the emergency of a referral that `author` has just triaged.
     fn attribute_emergency(&self, referral: &mut Referral, before: &Referral, author: Author) {
-        let [own, sending] = [self.caller.facility.0, referral.managing_facility()]
+        let [own, sending] = [self.caller.facility, referral.managing_facility()]
             .map(|id| Some(self.surviving_facility(id?)));
         let is_sender = author == referral.author
             || author.role == Role::Operator
             || own.is_some() && own == sending;
 
         if self.level.0 < 11 || !self.is_emergency_referral(referral) {
-            referral.unconfirmed_emergency.0 = None;
+            referral.unconfirmed_emergency = None;
         } else if !is_sender && self.is_emergency_referral(before) {
             referral.triaged_by = before.triaged_by;
         } else if !is_sender {
-            referral.unconfirmed_emergency.0 = Some(true);
-        } else if referral.unconfirmed_emergency.0.take().is_some() {
-            referral.triaged_by.0 = Some(author);
+            referral.unconfirmed_emergency = Some(true);
+        } else if referral.unconfirmed_emergency.take().is_some() {
+            referral.triaged_by = Some(author);
         }
     }
 
@@ -98,7 +98,7 @@ impl Model {
         if self.level.0 >= 10 && !self.referrals[&id].stage.is_open() && referral.stage.is_open() {
             referral.person = referral.person.map(|id| self.resolve_person(id).unwrap_or(id));
         }
-        referral.acknowledgement.0 = self.next_acknowledgement(&self.referrals[&id], &referral);
+        referral.acknowledgement = self.next_acknowledgement(&self.referrals[&id], &referral);
         // Below level 11, a new origin's time limit applies only from the next change.
         let origin = if self.level.0 >= 11 { referral.origin } else { self.referrals[&id].origin };
         referral.deadline = self.next_referral_deadline(&Referral { origin, ..referral.clone() });
@@ -145,21 +145,21 @@ impl Model {
         if let Some(origin) = operation.origin {
             self.require_open_facility(origin)?;
         }
-        if operation.known_at.0.is_some_and(|stored| !self.facilities.contains_key(&stored)) {
+        if operation.known_at.is_some_and(|stored| !self.facilities.contains_key(&stored)) {
             return Err(Rejection::UnknownFacility);
         }
         self.patient_to_check(operation.person)?;
         self.check_alive(operation.person)?;
         let person = operation.person.map(|person| self.resolve_person(person).unwrap_or(person));
         let referral = self.new_referral(operation, author, person);
-        let summary = operation.summary.0.as_deref();
+        let summary = operation.summary.as_deref();
         if let Some(repeated) = self.repeat_referral(&referral, &operation.initial_offering) {
             if let Done::ReferralRepeated { referral, .. } = repeated {
                 self.put_initial_summary(Case::OfReferral { referral }, person, summary);
             }
             return Ok(repeated);
         }
-        if operation.allow_conflict.0 != Some(true) {
+        if operation.allow_conflict != Some(true) {
             self.check_direct_beds(&referral)?;
         }
         let is_emergency = self.is_emergency_referral(&referral);
@@ -209,19 +209,19 @@ impl Model {
             skipped_services: Vec::new(),
             decision: None,
             known_at: operation.known_at,
-            triaged_by: AddedField(None),
-            unconfirmed_emergency: AddedField(None),
-            coordination: AddedField(None),
-            lost_ward: AddedField(None),
-            watch: AddedField(None),
-            before_close: AddedField(None),
-            acknowledgement: AddedField(None),
-            member: AddedField(None),
-            notes: AddedField(None),
-            additional: AddedField(match operation.allow_conflict.0 {
+            triaged_by: None,
+            unconfirmed_emergency: None,
+            coordination: None,
+            lost_ward: None,
+            watch: None,
+            before_close: None,
+            acknowledgement: None,
+            member: None,
+            notes: None,
+            additional: match operation.allow_conflict {
                 Some(true) if self.level.0 >= 13 => Some(true),
                 _ => None,
-            }),
+            },
         }
     }
 
@@ -245,7 +245,7 @@ impl Model {
         let now = self.urgency(&referral);
         if now != before {
             referral.round += 1;
-            referral.triaged_by = AddedField(Some(author));
+            referral.triaged_by = Some(author);
         }
         self.attribute_emergency(&mut referral, &self.referrals[&operation.referral], author);
         if stage == Stage::Requested && referral.triage.is_some() {
@@ -308,7 +308,7 @@ impl Model {
         let is_allowed =
             is_allowed || referral.author.role == Role::Citizen && caller.role == Role::Desk;
         let origin = referral.managing_facility().map(|id| self.responsible_facility(id));
-        let at_origin = origin.is_some() && origin == self.caller.facility.0;
+        let at_origin = origin.is_some() && origin == self.caller.facility;
         let is_allowed = is_allowed
             || at_origin
                 && caller.role == Role::Desk
@@ -342,7 +342,7 @@ impl Model {
             return Err(Rejection::ReferralPending { referral });
         }
 
-        let booking = referral.before_close.0.and_then(|ended| ended.commitment);
+        let booking = referral.before_close.and_then(|ended| ended.commitment);
         let ended = Some(Ending::Cancelled);
         let correction = booking
             .filter(|booking| self.commitments.contains_key(booking))

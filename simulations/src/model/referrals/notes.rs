@@ -57,7 +57,7 @@ impl Model {
         if !is_timely {
             return Err(Rejection::WrongStage { stage });
         }
-        let notes = &mut Arc::make_mut(referral.notes.0.get_or_insert_default()).entries;
+        let notes = &mut Arc::make_mut(referral.notes.get_or_insert_default()).entries;
         notes.push(ReferralNote { kind, facility, author, written: self.moment, content });
         if notes.iter().filter(|note| note.kind == kind).count() > NOTES_PER_KIND_MAX {
             return Err(Rejection::OutOfBounds { bound: Limit::Notes });
@@ -77,8 +77,8 @@ impl Model {
 
     pub(crate) fn destroy_notes(&mut self, is_selected: impl Fn(ReferralId, &Referral) -> bool) {
         for (id, referral) in &mut self.referrals {
-            if referral.notes.0.is_some() && is_selected(*id, referral) {
-                referral.notes.0 = Some(Arc::default());
+            if referral.notes.is_some() && is_selected(*id, referral) {
+                referral.notes = Some(Arc::default());
             }
         }
     }

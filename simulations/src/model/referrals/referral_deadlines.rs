@@ -47,7 +47,7 @@ impl Model {
     fn stage_deadline(&self, referral: &Referral) -> Moment {
         let times = self.referral_times();
         if referral.stage == Stage::Offered
-            && times.routine_working_days.0.is_some()
+            && times.routine_working_days.is_some()
             && self.is_routine(referral)
         {
             return Moment::MAX;
@@ -86,7 +86,7 @@ impl Model {
             Stage::ReturnOwed => u64::from(times.return_seconds),
             Stage::Closed(
                 CloseReason::Advised | CloseReason::Returned | CloseReason::Unreturned,
-            ) if referral.notes.0.is_some() => REPLY_RETENTION_SECONDS,
+            ) if referral.notes.is_some() => REPLY_RETENTION_SECONDS,
             Stage::Closed(_) => CLOSED_REFERRAL_RETENTION_SECONDS,
         };
         since.plus_seconds(seconds)
@@ -98,7 +98,7 @@ impl Model {
         let referral = self.referrals[&id].clone();
         if let Some(mut owed) = acknowledgements::running(&referral).filter(|it| it.due <= now) {
             owed.overdue = true;
-            return self.change_referral(id, |referral| referral.acknowledgement.0 = Some(owed));
+            return self.change_referral(id, |referral| referral.acknowledgement = Some(owed));
         }
         if super::watch::review_time(&referral).is_some_and(|at| at <= now) {
             return self.update_escalation(id);

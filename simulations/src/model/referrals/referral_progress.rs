@@ -6,8 +6,8 @@ use ledger::limits::{
     ARRIVAL_MARGIN_SECONDS, ARRIVAL_SECONDS_DEFAULT, ARRIVAL_SECONDS_MAX, OFFER_CANDIDATES_MAX,
 };
 use ledger::model::{
-    AddedField, BasisKind, CloseReason, CommitmentId, EndedReferral, Ending, FacilityId, Moment,
-    OfferAnswer, OfferKind, Place, Referral, ReferralId, ReturnReason, Role, Stage, Status,
+    BasisKind, CloseReason, CommitmentId, EndedReferral, Ending, FacilityId, Moment, OfferAnswer,
+    OfferKind, Place, Referral, ReferralId, ReturnReason, Role, Stage, Status,
 };
 use ledger::operations::{AdvanceReferral, Hold, HoldOrBook, Progress, Return, ReturnReferral};
 use ledger::{Done, Limit, Rejection};
@@ -93,7 +93,7 @@ impl Model {
             referral.escalated = None;
             referral.announced_arrival = expected.unwrap_or(referral.announced_arrival);
             referral.expected_arrival = new_deadline.unwrap_or(referral.expected_arrival);
-            referral.lost_ward = AddedField(None);
+            referral.lost_ward = None;
         });
         self.update_escalations(operation.referral);
         Ok(self.referral_result(operation.referral))
@@ -181,7 +181,7 @@ impl Model {
             if let (11.., stage @ (Stage::TransportArranged | Stage::Departed)) =
                 (level, referral.stage)
             {
-                referral.before_close.0 =
+                referral.before_close =
                     Some(EndedReferral { id, stage, commitment: Some(booking) });
             }
             if is_in_transit(referral.stage) {
@@ -199,7 +199,7 @@ impl Model {
     pub(crate) fn on_transferred(&mut self, from: CommitmentId, to: CommitmentId) {
         let old = self.commitments[&from].clone();
         let new = &self.commitments[&to];
-        let visits = old.extras.modality.0 == Some(ledger::model::Modality::InPerson);
+        let visits = old.extras.modality == Some(ledger::model::Modality::InPerson);
         let stays = self.service_of(old.place) == self.service_of(new.place);
         if stays && (!visits || old.extras.basis == new.extras.basis) {
             self.change_commitment(to, |new| new.extras.modality = old.extras.modality);
@@ -213,8 +213,8 @@ impl Model {
         let basis = self.commitments[&to].extras.basis;
         let service = self.service_of(place);
         self.change_referral(id, |referral| {
-            referral.before_close = AddedField(None);
-            match &mut referral.watch.0 {
+            referral.before_close = None;
+            match &mut referral.watch {
                 Some(watch) if referral.stage < Stage::Arrived => watch.next_review = Some(now),
                 watch => *watch = None,
             }
@@ -225,7 +225,7 @@ impl Model {
                     // Update the accepted offer as if the new place had been offered.
                     offer.place = place;
                     offer.service = service.unwrap_or(offer.service);
-                    offer.basis = AddedField(basis);
+                    offer.basis = basis;
                     match &mut offer.kind {
                         OfferKind::Held(held) | OfferKind::Notified(held) => *held = to,
                         OfferKind::Invited => {}
@@ -237,7 +237,7 @@ impl Model {
             referral.expected_arrival = expected;
             referral.announced_arrival = Moment::ZERO;
             referral.commitment = Some(to);
-            referral.lost_ward = AddedField(None);
+            referral.lost_ward = None;
         });
     }
 
@@ -372,7 +372,7 @@ impl Model {
             && is_unexpected
             && ending != Ending::Transferred
         {
-            self.change_referral(id, |referral| referral.lost_ward = AddedField(Some(ward)));
+            self.change_referral(id, |referral| referral.lost_ward = Some(ward));
             self.escalate(id);
         }
     }
@@ -380,7 +380,7 @@ impl Model {
     fn require_counter_referral(&mut self, id: ReferralId) {
         let now = self.moment;
         self.change_referral(id, |referral| {
-            referral.before_close = AddedField(None);
+            referral.before_close = None;
             referral.stage = Stage::ReturnOwed;
             referral.since = now;
             referral.expected_arrival = Moment::ZERO;
@@ -402,10 +402,10 @@ impl Model {
         self.end_offers(id, None, OfferAnswer::Ended);
         self.touch_details(self.referrals[&id].person);
         self.change_referral(id, |referral| {
-            referral.before_close = AddedField(None);
+            referral.before_close = None;
             if is_undoable && referral.stage.is_on_the_way() {
                 let ended = EndedReferral { id, stage: referral.stage, commitment: current };
-                referral.before_close = AddedField(Some(ended));
+                referral.before_close = Some(ended);
             }
             referral.stage = Stage::Closed(reason);
             referral.since = now;

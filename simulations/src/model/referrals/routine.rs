@@ -12,10 +12,10 @@ use ledger::{Operation, Rejection};
 /// Returns whether an operation carries anything about routine referrals.
 pub(crate) fn uses_routine_rules(operation: &Operation) -> bool {
     match operation {
-        Operation::PutPolicy(it) => it.policy.referral.routine_working_days.0.is_some(),
-        Operation::MakeOffers(it) => it.offering.deadlines.0.is_some(),
+        Operation::PutPolicy(it) => it.policy.referral.routine_working_days.is_some(),
+        Operation::MakeOffers(it) => it.offering.deadlines.is_some(),
         Operation::RequestReferral(it) => {
-            it.initial_offering.0.as_ref().is_some_and(|it| it.deadlines.0.is_some())
+            it.initial_offering.0.as_ref().is_some_and(|it| it.deadlines.is_some())
         }
         Operation::AnswerOffer(it) => {
             matches!(it.answer, OfferReply::AcceptAt { .. } | OfferReply::Reopen { .. })
@@ -38,7 +38,7 @@ impl Model {
     pub(super) fn has_working_days(&self, referral: &Referral) -> bool {
         self.is_routine(referral)
             && !self.is_emergency_referral(referral)
-            && self.referral_times().routine_working_days.0.is_some()
+            && self.referral_times().routine_working_days.is_some()
     }
 
     /// Makes a new hold and its consent request end at `due`, or when the slot starts.
@@ -121,7 +121,7 @@ impl Model {
         offer.kind = OfferKind::Held(hold);
         offer.answer = OfferAnswer::Open;
         offer.deadline = self.commitments[&hold].deadline;
-        offer.basis.0 = self.commitments[&hold].extras.basis;
+        offer.basis = self.commitments[&hold].extras.basis;
         self.end_offers(id, Some(offer.number), OfferAnswer::Lost);
         let previous = self.referrals[&id].commitment;
         self.change_referral(id, |referral| {

@@ -8,8 +8,8 @@ use ledger::limits::{
     REASON_BYTES_MAX,
 };
 use ledger::model::{
-    Acceptance, Action, AddedField, Basis, Decision, Ending, Offer, OfferAnswer, OfferKind, Place,
-    Referral, ReferralId, Role, ServiceId, Stage, Status, Text, Triage,
+    Acceptance, Action, Basis, Decision, Ending, Offer, OfferAnswer, OfferKind, Place, Referral,
+    ReferralId, Role, ServiceId, Stage, Status, Text, Triage,
 };
 use ledger::operations::{
     Hold, HoldItem, HoldOrBook, InitialOffering, MakeOffers, OfferMode, Offering,
@@ -66,7 +66,7 @@ impl Model {
             if referral.skipped_services.contains(&service) && !offering.widened {
                 return Err(Rejection::PassedOver { service });
             }
-            let suspensions = self.suspensions_of(*place, Some(id), offering.decision.treatment.0);
+            let suspensions = self.suspensions_of(*place, Some(id), offering.decision.treatment);
             if suspensions.iter().any(|it| it.revision > offering.decision.revision) {
                 return Err(Rejection::IntakeSuspended);
             }
@@ -136,7 +136,7 @@ impl Model {
                 deadline,
                 arrival_seconds: offering.arrival_seconds,
                 answer,
-                basis: AddedField(None),
+                basis: None,
             })
             .collect();
         if offering.mode == OfferMode::Invited {
@@ -183,7 +183,7 @@ impl Model {
         let mut reasons = Vec::new();
         for offer in offers {
             match self.offer_basis(referral, &offer) {
-                Ok(basis) => lawful.push(Offer { basis: AddedField(basis), ..offer }),
+                Ok(basis) => lawful.push(Offer { basis, ..offer }),
                 Err(reason) => reasons.push(reason),
             }
         }
@@ -236,7 +236,7 @@ impl Model {
         }
         let granted = granted?;
         let hold = granted.first;
-        if let Some(deadlines) = &offering.deadlines.0
+        if let Some(deadlines) = &offering.deadlines
             && let Some(due) = deadlines.by_candidate.get(usize::from(granted.choices[0]))
             && self.has_working_days(&self.referrals[&id])
         {
@@ -248,13 +248,13 @@ impl Model {
         } else {
             (OfferKind::Held(hold), OfferAnswer::Open)
         };
-        let basis = AddedField(self.commitments[&hold].extras.basis);
+        let basis = self.commitments[&hold].extras.basis;
         Ok(Offer { kind, answer, deadline, basis, ..offers[usize::from(granted.choices[0])] })
     }
 
     /// Returns whether a ward has as many patients over capacity as the policy allows.
     fn is_at_overcapacity_limit(&self, ward: ServiceId) -> bool {
-        let Some(overcapacity) = self.referral_times().overcapacity.0 else { return false };
+        let Some(overcapacity) = self.referral_times().overcapacity else { return false };
         // Count only patients sent since the ward last had free beds (`eased_through`). Any patient
         // sent over capacity before then must have got a bed by then.
         let eased = self.services[&ward].ward.as_ref().map_or(0, |ward| ward.eased_through);
@@ -334,11 +334,11 @@ impl Model {
             person: referral.person,
             triage: self.placement_urgency(referral),
             request_consent: terms != HoldOrBook::Book,
-            allow_conflict: AddedField(None),
+            allow_conflict: None,
             overcapacity,
-            agreed: AddedField(None),
-            visit: AddedField(None),
-            summary: AddedField(None),
+            agreed: None,
+            visit: None,
+            summary: None,
         }
     }
 

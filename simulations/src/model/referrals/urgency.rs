@@ -4,8 +4,8 @@ use crate::model::Model;
 use crate::model::consent::legal_basis::AccessRequest;
 use ledger::Rejection;
 use ledger::model::{
-    Action, AddedField, Basis, BasisKind, CommitmentId, OfferAnswer, OfferKind, PersonId, Referral,
-    ReferralId, Stage, Status, Triage,
+    Action, Basis, BasisKind, CommitmentId, OfferAnswer, OfferKind, PersonId, Referral, ReferralId,
+    Stage, Status, Triage,
 };
 use ledger::operations::InitialOffering;
 
@@ -120,7 +120,7 @@ impl Model {
         self.change_referral(id, |referral| {
             for offer in referral.offers.iter_mut().filter(|it| it.answer == OfferAnswer::Accepted)
             {
-                offer.basis = AddedField(basis);
+                offer.basis = basis;
             }
         });
     }
@@ -147,7 +147,7 @@ impl Model {
         self.change_referral(id, |referral| {
             for offer in referral.offers.iter_mut().filter(|offer| offer.number == number) {
                 offer.kind = OfferKind::Notified(hold);
-                offer.basis = AddedField(basis);
+                offer.basis = basis;
                 offer.deadline = deadline;
             }
         });

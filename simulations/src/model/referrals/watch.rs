@@ -14,7 +14,7 @@ use std::sync::Arc;
 
 /// Returns the time of a referral's next review, if its timer is running.
 pub(super) fn review_time(referral: &Referral) -> Option<Moment> {
-    referral.watch.0?.next_review.filter(|_| referral.stage.is_on_the_way())
+    referral.watch?.next_review.filter(|_| referral.stage.is_on_the_way())
 }
 
 fn required(referral: &Referral) -> impl Iterator<Item = Capability> {
@@ -39,12 +39,12 @@ impl Model {
 
     fn capabilities_at(&self, ward: ServiceId) -> Arc<FacilityCapabilities> {
         let facility = &self.facilities[&self.services[&ward].facility];
-        facility.profile.capabilities.0.clone().unwrap_or_default()
+        facility.profile.capabilities.clone().unwrap_or_default()
     }
 
     fn watched_capabilities(&self, referral: &Referral) -> Vec<Capability> {
         let mut all: Vec<_> = required(referral).collect();
-        if let Some(watch) = referral.watch.0
+        if let Some(watch) = referral.watch
             && self.is_emergency_referral(referral)
             && !self.yields_to_emergencies(referral)
         {
@@ -75,8 +75,8 @@ impl Model {
     /// Returns the limit of the preferred treatment, if the patient can still meet it.
     fn reachable_limit(&self, referral: &Referral, ward: ServiceId) -> Option<Moment> {
         let treatment = referral.treatment()?;
-        let start = referral.need.onset.0.unwrap_or(referral.requested);
-        let door = treatment.door_seconds.0.unwrap_or(0);
+        let start = referral.need.onset.unwrap_or(referral.requested);
+        let door = treatment.door_seconds.unwrap_or(0);
         let limit = start.plus_seconds(treatment.limit_seconds.saturating_sub(door).into());
         (treatment.tier == TreatmentTier::Primary && self.arrival_at(referral, ward) <= limit)
             .then_some(limit)
@@ -106,16 +106,16 @@ impl Model {
             was_in_time: self.reachable_limit(referral, ward).is_some(),
             next_review: None,
         };
-        self.change_referral(id, |referral| referral.watch.0 = Some(watch));
+        self.change_referral(id, |referral| referral.watch = Some(watch));
     }
 
     pub(super) fn extend_watch(&mut self, id: ReferralId) {
         let referral = &self.referrals[&id];
-        let Some(old) = referral.watch.0.filter(|_| referral.stage.is_on_the_way()) else { return };
+        let Some(old) = referral.watch.filter(|_| referral.stage.is_on_the_way()) else { return };
 
         self.start_watch(id);
         self.change_referral(id, |referral| {
-            let Some(new) = &mut referral.watch.0 else { return };
+            let Some(new) = &mut referral.watch else { return };
             new.declared =
                 new.declared.iter().fold(old.declared, |set, it| set.with(it).unwrap_or(set));
             new.was_suitable |= old.was_suitable;
@@ -129,16 +129,16 @@ impl Model {
         self.require_role(&STAFF_ROLES)?;
         let mut referral = self.require_open_referral(id)?;
         self.check_referral_access(&referral)?;
-        if referral.need.pathway.0.is_none() && operation.pathway.is_none() {
+        if referral.need.pathway.is_none() && operation.pathway.is_none() {
             return Err(Rejection::OutOfBounds { bound: Limit::Need });
         }
         if !referral.awaits_bed() || !matches!(referral.need.kind, NeedKind::Bed { .. }) {
             return Err(Rejection::WrongStage { stage: referral.stage });
         }
 
-        let is_new = operation.pathway.is_some_and(|it| Some(it) != referral.need.pathway.0);
+        let is_new = operation.pathway.is_some_and(|it| Some(it) != referral.need.pathway);
         if is_new {
-            referral.need.pathway.0 = operation.pathway;
+            referral.need.pathway = operation.pathway;
         }
         if let NeedKind::Bed { area: area @ BedArea::General, .. } = &mut referral.need.kind
             && operation.pathway.is_some()
@@ -147,13 +147,13 @@ impl Model {
             *area = BedArea::Emergency;
         }
         if is_new || operation.onset.is_some() {
-            referral.need.onset.0 = operation.onset;
+            referral.need.onset = operation.onset;
         }
         referral.round += 1;
 
         let current = self.primary_treatment(&referral.need);
         if let Some(decision) = &mut referral.decision {
-            let recorded = &mut Arc::make_mut(decision).treatment.0;
+            let recorded = &mut Arc::make_mut(decision).treatment;
             if is_new {
                 *recorded = current;
             } else if let Some((recorded, current)) = recorded.as_mut().zip(current) {
@@ -161,7 +161,7 @@ impl Model {
             }
         }
         let declared = referral.need.for_treatment(referral.treatment()).required();
-        if let Some(watch) = referral.watch.0.as_mut().filter(|_| is_new) {
+        if let Some(watch) = referral.watch.as_mut().filter(|_| is_new) {
             *watch = DestinationWatch { declared, was_in_time: current.is_some(), ..*watch };
         }
         self.change_referral(id, |stored| *stored = referral);
@@ -171,7 +171,7 @@ impl Model {
 
     pub(super) fn schedule_review(&mut self, id: ReferralId) {
         let referral = &self.referrals[&id];
-        let Some(watch) = referral.watch.0.filter(|_| referral.stage.is_on_the_way()) else {
+        let Some(watch) = referral.watch.filter(|_| referral.stage.is_on_the_way()) else {
             return;
         };
 
@@ -190,12 +190,12 @@ impl Model {
         });
         if next_review != watch.next_review {
             let watch = DestinationWatch { next_review, ..watch };
-            self.change_referral(id, |referral| referral.watch.0 = Some(watch));
+            self.change_referral(id, |referral| referral.watch = Some(watch));
         }
     }
 
     pub(super) fn watch_alert(&self, referral: &Referral) -> Option<BedAlert> {
-        let watch = referral.watch.0?;
+        let watch = referral.watch?;
         let travels = referral.stage.is_on_the_way();
         let waits = referral.stage == Stage::Arrived
             && self.moment < referral.since.plus_seconds(ADMISSION_TIMEOUT_SECONDS);

@@ -22,10 +22,9 @@ impl Model {
             .upcoming_booking(operation.commitment)?
             .extras
             .attendance_confirmed_at
-            .0
             .or(Some(self.moment));
         self.change_commitment(operation.commitment, |item| {
-            item.extras.attendance_confirmed_at.0 = confirmed_at
+            item.extras.attendance_confirmed_at = confirmed_at
         });
         Ok(Done::Empty)
     }
@@ -64,7 +63,7 @@ impl Model {
 
         let mut after = self.clone();
         for part in parts {
-            after.change_commitment(part, |it| it.extras.modality.0 = Some(operation.modality));
+            after.change_commitment(part, |it| it.extras.modality = Some(operation.modality));
             after.set_basis(part, after.recheck_basis(part, Action::Book)?);
         }
         *self = after;
@@ -225,7 +224,7 @@ impl Model {
         let mut after = self.clone();
         let mut booked = 0;
         for (index, &starts) in operation.starts.iter().enumerate() {
-            let mut free = after.free_slots_at(operation.service, starts, operation.practitioner.0);
+            let mut free = after.free_slots_at(operation.service, starts, operation.practitioner);
             let booker = Booker { is_follow_up: index > 0, ..self.booker() };
             free.retain(|place| after.check_capacity_for(booker, *place, &[], false).is_ok());
             let tried = (!free.is_empty() && starts > self.moment).then(|| {
@@ -258,7 +257,7 @@ impl Model {
         if self.level.0 >= 9 {
             let visits = (first.0..after.next_commitment).map(CommitmentId);
             visits.clone().for_each(|id| {
-                after.change_commitment(id, |item| item.extras.series.0 = Some(first))
+                after.change_commitment(id, |item| item.extras.series = Some(first))
             });
             visits.for_each(|id| after.on_direct_booking(id));
         }
@@ -288,9 +287,9 @@ impl Model {
     /// a person, so first check that the person is the entry's patient.
     fn check_entry_owner(&self, service: ServiceId, entry: &WaitingEntry) -> Result<(), Rejection> {
         let caller = self.author.ok_or(Rejection::NotYours)?;
-        let caller_facility = self.caller.facility.0;
+        let caller_facility = self.caller.facility;
         match caller.role {
-            _ if caller == entry.author || self.caller.person.0.is_some() => Ok(()),
+            _ if caller == entry.author || self.caller.person.is_some() => Ok(()),
             Role::Facility
                 if caller_facility.is_none_or(|at| at == self.services[&service].facility) =>
             {

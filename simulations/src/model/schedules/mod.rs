@@ -44,7 +44,7 @@ impl Model {
         let wanted = self.required_slots(
             &given.horizon,
             &operation.shapes,
-            operation.practitioners.0.as_ref(),
+            operation.practitioners.as_ref(),
         )?;
         self.check_horizon(existing, &given.horizon)?;
         let after =
@@ -68,7 +68,7 @@ impl Model {
         self.withdraw_offers(operation.service, |slot| {
             is_dropped(&now, slot) && !is_dropped(&before, slot)
         });
-        self.set_sessions(operation.service, 0, operation.sessions.0.as_ref());
+        self.set_sessions(operation.service, 0, operation.sessions.as_ref());
         Ok(Done::Empty)
     }
 
@@ -84,13 +84,13 @@ impl Model {
         let wanted = self.required_slots(
             &operation.horizon,
             &operation.shapes,
-            operation.practitioners.0.as_ref(),
+            operation.practitioners.as_ref(),
         )?;
         self.check_horizon(Some(&existing), &operation.horizon)?;
         let rolled = Timetable { horizon: operation.horizon.clone(), ..existing };
         let first = self.next_agenda;
         *self = self.with_schedule(operation.service, rolled, wanted, Moment::ZERO)?;
-        self.set_sessions(operation.service, first, operation.sessions.0.as_ref());
+        self.set_sessions(operation.service, first, operation.sessions.as_ref());
         Ok(Done::Empty)
     }
 
@@ -328,7 +328,7 @@ impl Model {
                     [Ending::Fulfilled, Ending::NoShow, Ending::Cancelled].map(Status::Ended);
                 item.place == Place::Slot(SlotId { agenda: id, index: *index })
                     && ends.contains(&item.status)
-                    && item.extras.cancelled_visit.0.is_none_or(|visit| !visit.retained)
+                    && item.extras.cancelled_visit.is_none_or(|visit| !visit.retained)
             });
             agenda.has_slot(*index) && (booked || marked || (is_correctable && self.level.0 >= 9))
         };

@@ -18,15 +18,15 @@ impl Agenda {
     fn filter_sessions(&self, mut list: Vec<Session>, all: Option<&Sessions>) -> Vec<Session> {
         list.retain(|item| {
             let mut slots = (0..self.slot_count() as u16).filter(|index| self.has_slot(*index));
-            let is_plain = item.practitioner.0.is_none() && self.practitioners.is_empty();
+            let is_plain = item.practitioner.is_none() && self.practitioners.is_empty();
             (is_plain && self.evicted_weeks.is_none())
                 || slots.any(|index| {
                     (item.from..item.until).contains(&self.slot_start(index))
-                        && self.practitioners.get(&index).copied() == item.practitioner.0
+                        && self.practitioners.get(&index).copied() == item.practitioner
                 })
         });
-        list.iter_mut().for_each(|item| item.practitioner.0 = None);
-        if all.is_some_and(|all| all.list.iter().any(|item| item.practitioner.0.is_some())) {
+        list.iter_mut().for_each(|item| item.practitioner = None);
+        if all.is_some_and(|all| all.list.iter().any(|item| item.practitioner.is_some())) {
             list.sort_by_key(|item| item.from);
             list.dedup_by(|next, item| next.from < item.until);
         }
@@ -43,7 +43,7 @@ impl Agenda {
         };
         let since = self.slot_start(index).seconds_since(session.from);
         let step = u64::from(session.step_seconds);
-        let rate = session.weekly.0.map_or(all.overbooking, |own| own.overbooking);
+        let rate = session.weekly.map_or(all.overbooking, |own| own.overbooking);
         let extra = |slots: u64| slots as usize * usual * usize::from(rate) / 100;
         if since.is_multiple_of(step) {
             usual + extra(since / step + 1) - extra(since / step)
@@ -56,7 +56,7 @@ impl Agenda {
 impl Model {
     pub(crate) fn booker(&self) -> Booker {
         let staff = self.author.is_some_and(|author| author.role != Role::Citizen);
-        let counter = if staff && self.level.0 >= 6 { self.caller.facility.0 } else { None };
+        let counter = if staff && self.level.0 >= 6 { self.caller.facility } else { None };
         Booker { is_public: !staff, counter, ..Booker::default() }
     }
 
@@ -184,7 +184,7 @@ impl Model {
                     let mut here = overbooked.iter().filter(|(slot, _)| slot.agenda == *id);
                     let extra =
                         here.find(|(_, slot)| (item.from..item.until).contains(&slot.start));
-                    let previous = extra.map(|(slot, _)| agenda.session(slot.index)?.weekly.0);
+                    let previous = extra.map(|(slot, _)| agenda.session(slot.index)?.weekly);
                     let overbooking = match previous {
                         None => own.overbooking,
                         Some(Some(previous)) if previous.overbooking <= own.overbooking => {
@@ -192,13 +192,13 @@ impl Model {
                         }
                         Some(_) => 0,
                     };
-                    item.weekly.0 = Some(Weekly { repeats: 0, overbooking });
+                    item.weekly = Some(Weekly { repeats: 0, overbooking });
                 }
                 let mut retained = agenda.sessions.clone().unwrap_or_default().list;
                 retained.retain(|item| is_used(item) && (!is_new || item.until <= self.moment));
                 retained.retain(|item| own.list.iter().all(|later| item.until <= later.from));
                 own.list.splice(..0, retained);
-                let rates = own.list.iter().filter_map(|item| item.weekly.0);
+                let rates = own.list.iter().filter_map(|item| item.weekly);
                 own.overbooking = rates.map(|item| item.overbooking).max().unwrap_or(0);
             }
             if changes && agenda.service == service && end > self.moment {

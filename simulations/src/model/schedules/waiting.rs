@@ -24,7 +24,7 @@ impl Model {
                 )
                 && item.person.map(resolve) == Some(resolve(entry.person))
                 && self.service_of(item.place) == Some(service)
-                && (item.group_position.count, item.extras.series.0) == (1, None)
+                && (item.group_position.count, item.extras.series) == (1, None)
                 && self.start_time(item.place) >= entry.earliest
                 && (item.granted_at > entry.since
                     || self.start_time(item.place) > entry.since.plus_seconds(7_200))
@@ -139,7 +139,7 @@ impl Model {
         if (start < entry.earliest && !was_awaited) || start >= entry.latest {
             return;
         }
-        let is_single = booking.group_position.count == 1 && booking.extras.series.0.is_none();
+        let is_single = booking.group_position.count == 1 && booking.extras.series.is_none();
         let keeps_waiting = is_single && start > entry.earliest_offer_start(self.moment);
         if !keeps_waiting {
             self.waiting_list_mut(service).remove(position);
@@ -193,7 +193,7 @@ impl Model {
             for entry in self.waiting_list_mut(service).iter_mut().filter(|it| **it == older) {
                 entry.earliest = older.earliest.min(newer.earliest);
                 entry.latest = older.latest.max(newer.latest);
-                entry.hours = newer.hours.clone().or(&older.hours);
+                entry.hours = newer.hours.clone().or_else(|| older.hours.clone());
                 entry.hold = hold;
             }
         }

@@ -121,7 +121,7 @@ fn compare_facilities(ledger: &Ledger, model: &Model) -> Result<(), Difference> 
         expect_equal(&subject, &facility.profile, &expected.profile)?;
         expect_equal(&subject, &facility.status, &expected.status)?;
         expect_equal(&subject, &facility.aliases, &expected.aliases)?;
-        expect_equal(&subject, &facility.emergency_rate.0, &expected.emergency_rate)?;
+        expect_equal(&subject, &facility.emergency_rate, &expected.emergency_rate)?;
         expect_equal(&subject, &facility.edited_fields(), &expected.edited)?;
         expect_equal(&subject, &facility.envelope_keys(), &&expected.envelope_keys[..])?;
         expect_equal(&subject, &facility.suspensions(), &&expected.suspensions[..])?;
@@ -146,13 +146,13 @@ fn compare_services(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
         expect_equal(&subject, &service.facility, &expected.facility)?;
         expect_equal(&subject, &service.code, &expected.code)?;
         expect_equal(&subject, &service.profile, &expected.profile)?;
-        expect_equal(&subject, &service.attendance.0.unwrap_or_default(), &expected.attendance)?;
+        expect_equal(&subject, &service.attendance.unwrap_or_default(), &expected.attendance)?;
         expect_equal(&subject, &service.waiting_entries(), &&expected.waiting_list[..])?;
-        expect_equal(&subject, &service.timetable.0.as_deref(), &expected.timetable.as_ref())?;
+        expect_equal(&subject, &service.timetable.as_deref(), &expected.timetable.as_ref())?;
         expect_equal(&subject, &(service.status == ServiceStatus::Open), &expected.open)?;
         expect_equal(
             &subject,
-            &(service.intake, service.intake_changed.0, service.unreliability),
+            &(service.intake, service.intake_changed, service.unreliability),
             &(expected.intake, expected.intake_changed, expected.unreliability),
         )?;
         let live: Vec<_> = ledger.live_commitments_of(service).collect();
@@ -167,16 +167,16 @@ fn compare_services(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
 
 fn compare_ward(subject: &str, ward: &LedgerWard, expected: &Ward) -> Result<(), Difference> {
     expect_equal(subject, &ward.registered, &expected.registered)?;
-    expect_equal(subject, &ward.stated.0, &expected.stated)?;
+    expect_equal(subject, &ward.stated, &expected.stated)?;
     expect_equal(subject, &ward.claim, &expected.excess_claim)?;
     expect_equal(subject, &ward.last_heard, &expected.reported_at)?;
-    expect_equal(subject, &ward.counted.0, &expected.counted_at)?;
-    expect_equal(subject, &ward.dated_ahead.0, &expected.dated_ahead)?;
-    let board = ward.board.0.as_ref().map(|board| &board.beds);
+    expect_equal(subject, &ward.counted, &expected.counted_at)?;
+    expect_equal(subject, &ward.dated_ahead, &expected.dated_ahead)?;
+    let board = ward.board.as_ref().map(|board| &board.beds);
     expect_equal(subject, &board, &expected.board.as_ref())?;
     expect_equal(subject, &ward.last_number, &expected.last_number)?;
-    expect_equal(subject, &ward.placed_through.0.unwrap_or(0), &expected.eased_through)?;
-    expect_equal(subject, &ward.contradicted.0.unwrap_or(0), &expected.contradiction_count)?;
+    expect_equal(subject, &ward.placed_through.unwrap_or(0), &expected.eased_through)?;
+    expect_equal(subject, &ward.contradicted.unwrap_or(0), &expected.contradiction_count)?;
     expect_equal(subject, &(ward.returned as usize), &expected.acknowledged_free.len())?;
     expect_equal(subject, &ward.awaiting_return, &expected.awaiting_return())?;
     let report = ward.report.as_ref().map(|report| crate::model::WardReport {
@@ -185,7 +185,7 @@ fn compare_ward(subject: &str, ward: &LedgerWard, expected: &Ward) -> Result<(),
         available: report.available,
         accounted_through: report.accounted_through,
         exceptions: report.exceptions.clone(),
-        reported_through: report.reported_through.0,
+        reported_through: report.reported_through,
     });
     expect_equal(subject, &report, &expected.last_report)
 }
@@ -201,23 +201,23 @@ fn compare_agendas(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
         expect_equal(&subject, &agenda.shape, &expected.shape)?;
         expect_equal(&subject, &agenda.blocked, &expected.blocked)?;
         expect_equal(&subject, &agenda.closed_slots().iter().copied().collect(), &expected.closed)?;
-        let sessions = agenda.sessions.0.as_deref().map(|all| {
+        let sessions = agenda.sessions.as_deref().map(|all| {
             let list = all.list.iter().flat_map(|session| session.occurrences()).collect();
             ledger::model::Sessions { list, ..*all }
         });
         expect_equal(&subject, &sessions, &expected.sessions)?;
-        expect_equal(&subject, &agenda.evicted_weeks.0, &expected.evicted_weeks)?;
+        expect_equal(&subject, &agenda.evicted_weeks, &expected.evicted_weeks)?;
         let staffed =
             agenda.slot_range().filter_map(|index| Some((index, agenda.practitioner(index)?)));
         expect_equal(&subject, &staffed.collect(), &expected.practitioners)?;
         expect_equal(
             &subject,
-            &agenda.served.0.clone().unwrap_or_default().slots,
+            &agenda.served.clone().unwrap_or_default().slots,
             &expected.fulfilled_slots,
         )?;
         expect_equal(
             &subject,
-            &agenda.dropped.0.clone().unwrap_or_default().slots,
+            &agenda.dropped.clone().unwrap_or_default().slots,
             &expected.dropped,
         )?;
         expect_equal(&subject, &agenda.taken.ids().collect(), &model.live_commitments_in(id))?;

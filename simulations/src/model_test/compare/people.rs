@@ -28,7 +28,7 @@ fn compare_counters(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
     let meta = ledger.meta();
     expect_equal("people", &ledger.people_count(), &(model.people.len() as u64))?;
     expect_equal("next consent", &meta.next_consent, &model.next_consent)?;
-    expect_equal("consent sweep", &meta.consent_sweep.0, &model.consent_sweep)?;
+    expect_equal("consent sweep", &meta.consent_sweep, &model.consent_sweep)?;
     expect_equal("next order", &meta.next_order, &model.next_order)?;
     expect_equal("next consent request", &meta.next_consent_request, &model.next_consent_request)?;
     expect_equal("next justification", &meta.next_justification, &model.next_justification)
@@ -55,13 +55,7 @@ fn compare_records(ledger: &Ledger, model: &Model) -> Result<(), Difference> {
             ];
             let both = [found.concat(), own_records.copied().collect()].map(|mut all: Vec<_>| {
                 all.sort_by_key(|item| {
-                    (
-                        item.person,
-                        item.representative,
-                        item.kind as u8,
-                        item.until,
-                        item.witnesses.0,
-                    )
+                    (item.person, item.representative, item.kind as u8, item.until, item.witnesses)
                 });
                 all
             });

@@ -4,15 +4,15 @@ use super::people::compare_table;
 use super::{Difference, expect_equal};
 use crate::model::Model;
 use ledger::Ledger;
-use ledger::model::{AddedField, PersonId, Referral, ReferralId, ServiceId, Stage};
+use ledger::model::{PersonId, Referral, ReferralId, ServiceId, Stage};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 /// Leaves out the regulator, the texts and the crew, which the model does not have. The ledger's
 /// own tests cover them.
 fn without_coordination(referral: &Referral) -> Cow<'_, Referral> {
-    match referral.coordination.0 {
-        Some(_) => Cow::Owned(Referral { coordination: AddedField(None), ..referral.clone() }),
+    match referral.coordination {
+        Some(_) => Cow::Owned(Referral { coordination: None, ..referral.clone() }),
         None => Cow::Borrowed(referral),
     }
 }

@@ -111,7 +111,7 @@ pub fn message(
         result_retracted: owed.is_some_and(DocumentRequest::is_retracted),
         preparation: view.preparation(study.booking).to_owned(),
         order: None,
-        has_order: study.order.0.is_some(),
+        has_order: study.order.is_some(),
         without_visit: study.consultation().is_none(),
         practitioner: awaiting_practitioner(view, study).unwrap_or(0),
     }
@@ -122,7 +122,7 @@ fn awaiting_practitioner(view: &View, study: &Study) -> Option<u32> {
     let visit = study.consultation().and_then(|id| view.commitment(id));
     visit.and_then(|visit| view.practitioner(visit.place)).or_else(|| {
         let author = study.author.filter(|_| study.origin == Some(study.orderer))?;
-        view.display_name(StaffMember::Login { author })?.practitioner.0
+        view.display_name(StaffMember::Login { author })?.practitioner
     })
 }
 

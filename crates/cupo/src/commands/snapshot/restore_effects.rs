@@ -47,7 +47,7 @@ pub(super) fn print_effects(
 fn print_edits(context: &Context, items: &[RecoveryItem], topic: ChangeTopic) {
     let labels = PlainLabels { language: context.language, zone: NO_FACILITY };
     let mut lines = items.iter().flat_map(|item| {
-        let Some(changes) = item.changes.0.as_ref().filter(|it| it.topic == topic) else {
+        let Some(changes) = item.changes.as_ref().filter(|it| it.topic == topic) else {
             return Vec::new();
         };
         let place = match (&item.facility, &item.service) {
@@ -124,7 +124,6 @@ pub(super) const fn withdrawal_label(kind: Withdrawal) -> (&'static str, Message
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ledger::model::AddedField;
 
     #[test]
     fn each_change_of_a_retention_is_announced() {
@@ -140,7 +139,7 @@ mod tests {
             ([7, 7, 7], cut, Some("a shorter details_days (7 days)")),
         ] {
             let [earlier, latest, restored] = days.map(|days: u16| Policy {
-                details_days: AddedField((days > 0).then_some(days)),
+                details_days: (days > 0).then_some(days),
                 ..shipped.clone()
             });
             let retention_cuts = [cut, None, None];

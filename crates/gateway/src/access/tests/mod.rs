@@ -7,10 +7,10 @@ use crate::access::{Authentication, CallerIdentity, CareParties, Resource, decid
 use crate::errors::ApiError;
 use auth::Caller;
 use ledger::model::{
-    AddedField, AgeGroup, Author, BedArea, BedCount, BedType, CallerContext, Clues, CommitmentId,
-    Coverage, Day, FacilityId, FeatureLevel, Institution, InstitutionCode, Level, Moment, Need,
-    NeedKind, PersonId, PersonStatus, Place, Position, ReferralId, RequestId, Role, ServiceId,
-    ServiceKind, Sex, Text,
+    AgeGroup, Author, BedArea, BedCount, BedType, CallerContext, Clues, CommitmentId, Coverage,
+    Day, FacilityId, FeatureLevel, Institution, InstitutionCode, Level, Moment, Need, NeedKind,
+    PersonId, PersonStatus, Place, Position, ReferralId, RequestId, Role, ServiceId, ServiceKind,
+    Sex, Text,
 };
 use ledger::operations::{
     AffiliationLine, Arrive, Cancel, FeedAffiliations, Hold, HoldItem, HoldOrBook, PutFacility,
@@ -47,8 +47,8 @@ fn bed_report(service: u32) -> Report {
         available: 5,
         accounted_through: 0,
         exceptions: Vec::new(),
-        counted: AddedField(None),
-        board: AddedField(None),
+        counted: None,
+        board: None,
     }
 }
 
@@ -74,11 +74,7 @@ fn sample_view() -> View {
         let institution = Institution::with_name(name);
         apply(
             None,
-            Operation::PutInstitution(PutInstitution {
-                code,
-                institution,
-                expected: AddedField(None),
-            }),
+            Operation::PutInstitution(PutInstitution { code, institution, expected: None }),
         );
     }
     let ward = BedType { censable: false, ..BedType::standard(BedArea::General) };
@@ -117,10 +113,10 @@ fn sample_view() -> View {
             triage,
             request_consent,
             overcapacity,
-            allow_conflict: AddedField(None),
-            agreed: AddedField(None),
-            visit: AddedField(None),
-            summary: AddedField(None),
+            allow_conflict: None,
+            agreed: None,
+            visit: None,
+            summary: None,
         })
     };
     apply(Some(author(17, Role::Desk)), book(0, Some(person(1))));
@@ -139,17 +135,17 @@ fn sample_view() -> View {
                 near,
                 level: Level::NotApplicable,
                 sex: Sex::Any,
-                capabilities: AddedField(None),
-                pathway: AddedField(None),
-                onset: AddedField(None),
-                traits: AddedField(None),
+                capabilities: None,
+                pathway: None,
+                onset: None,
+                traits: None,
             },
             triage: None,
             suggested: None,
-            known_at: AddedField(None),
+            known_at: None,
             initial_offering: ledger::operations::InitialOffering::default(),
-            summary: AddedField(None),
-            allow_conflict: AddedField(None),
+            summary: None,
+            allow_conflict: None,
         })
     };
     apply(Some(author(18, Role::Desk)), refer(Some(1), person(2)));

@@ -78,7 +78,7 @@ impl Filter {
     pub fn matching_access(&self, event: &Event) -> Option<Access> {
         let access = Access::from_event(event)?;
         let matches = |wanted: i32, actual: i32| wanted == 0 || wanted == actual;
-        let is_at = |id| [event.facility, event.caller_facility.0].contains(&Some(id));
+        let is_at = |id| [event.facility, event.caller_facility].contains(&Some(id));
         let is_selected = event.moment < self.end()
             && matches(self.role, access.viewer.role as i32)
             && matches(self.basis, basis_number(&access))

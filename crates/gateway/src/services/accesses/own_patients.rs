@@ -69,7 +69,7 @@ fn explains_read(events: &[Event], finding: FindingId, facility: FacilityId) -> 
         match &event.kind {
             EventKind::Granted { visit, basis, .. } => {
                 is_imported =
-                    visit.0.as_ref().is_some_and(|it| it.import.is_some()) && basis.is_none();
+                    visit.as_ref().is_some_and(|it| it.import.is_some()) && basis.is_none();
                 was_booked = event.facility == Some(facility)
                     && first_explained_day(event.moment, is_imported) <= finding.day;
                 is_credible = event.author != Some(finding.login);
@@ -90,8 +90,8 @@ fn explains_read(events: &[Event], finding: FindingId, facility: FacilityId) -> 
 mod tests {
     use super::*;
     use ledger::model::{
-        AddedField, Author, CommitmentId, FindingRule, GroupPosition, Place, Revision, Role,
-        ServiceId, VisitFlags,
+        Author, CommitmentId, FindingRule, GroupPosition, Place, Revision, Role, ServiceId,
+        VisitFlags,
     };
 
     const NURSE: Author = Author { principal: 1, role: Role::Facility };
@@ -103,7 +103,7 @@ mod tests {
             moment: Day(day).start(),
             facility: Some(FacilityId(0)),
             author: Some(author),
-            caller_facility: AddedField(None),
+            caller_facility: None,
             policy: None,
             kind,
         }
@@ -128,10 +128,10 @@ mod tests {
             transferred_from: None,
             overcapacity: false,
             reason: None,
-            sender: AddedField(None),
-            agreed: AddedField(None),
-            visit: AddedField(None),
-            length_seconds: AddedField(None),
+            sender: None,
+            agreed: None,
+            visit: None,
+            length_seconds: None,
         };
         let ended = EventKind::Ended {
             commitment,
@@ -140,8 +140,8 @@ mod tests {
             ending: Ending::Fulfilled,
             person: None,
             start,
-            provided: AddedField(None),
-            time: AddedField(None),
+            provided: None,
+            time: None,
         };
         let explains = |events: &[Event], day, facility| {
             let finding = FindingId { day: Day(day), login: NURSE, rule: FindingRule::ManyPeople };
@@ -152,8 +152,8 @@ mod tests {
         assert_eq!(by_day, [false, true, true, false]);
         assert!(!explains(&stay, 9_000, 1), "another facility");
 
-        let lacks_capability = AddedField(None);
-        let time = AddedField(None);
+        let lacks_capability = None;
+        let time = None;
         let arrived = EventKind::Arrived { commitment, crossing: None, lacks_capability, time };
         let own = [event(9_000, NURSE, granted.clone()), event(9_000, NURSE, arrived)];
         assert!(!explains(&own[..1], 9_000, 0), "the reader made the booking");

@@ -52,7 +52,7 @@ impl RuleCounts {
         let mut count = |rule, item| {
             let id = FindingId { day: Day::from_moment(event.moment), login: access.viewer, rule };
             let count = self.0.entry(id).or_default();
-            count.facility = count.facility.or(event.caller_facility.0);
+            count.facility = count.facility.or(event.caller_facility);
             count.items.insert(item, event.revision);
         };
         match access.kind {
@@ -136,7 +136,7 @@ fn median_without(sorted: &[u32], own: u32) -> Option<u32> {
 /// Whether an event happened at night where its author works. Hospitals have night shifts, so the
 /// staff of a facility with beds are exempt.
 pub(super) fn is_at_night(view: &View, event: &Event) -> bool {
-    let facility = event.caller_facility.0.and_then(|id| view.facility(id));
+    let facility = event.caller_facility.and_then(|id| view.facility(id));
     let zone = facility.and_then(|facility| Zone::parse(&facility.profile.zone).ok());
     let hour =
         zone.unwrap_or(Zone::MEXICO_CITY).to_local(event.moment).time.second_of_day() / 3_600;
@@ -151,7 +151,7 @@ pub(super) fn is_at_night(view: &View, event: &Event) -> bool {
 mod tests {
     use super::*;
     use ledger::EventKind;
-    use ledger::model::{AddedField, Author, FeatureLevel};
+    use ledger::model::{Author, FeatureLevel};
 
     /// Records that the login `desk` accessed the data of `people` different people on `day`, once
     /// each.
@@ -170,7 +170,7 @@ mod tests {
                 moment: Day(day).start(),
                 facility: None,
                 author: Some(viewer),
-                caller_facility: AddedField(None),
+                caller_facility: None,
                 policy: None,
                 kind: EventKind::LevelRaised { level: FeatureLevel::FIRST },
             };

@@ -179,7 +179,7 @@ fn read_pages(
 mod tests {
     use super::*;
     use ledger::EventKind;
-    use ledger::model::{AddedField, FeatureLevel};
+    use ledger::model::FeatureLevel;
 
     impl Collector for Vec<u64> {
         fn add(&mut self, event: &Event) {
@@ -194,7 +194,7 @@ mod tests {
             moment: Moment::from_seconds(revision),
             facility: None,
             author: None,
-            caller_facility: AddedField(None),
+            caller_facility: None,
             policy: None,
             kind: EventKind::LevelRaised { level: FeatureLevel::FIRST },
         };

@@ -36,7 +36,7 @@ impl Collector for Summary {
     fn add(&mut self, event: &Event) {
         let Some(access) = self.filter.matching_access(event) else { return };
         let totals = self.viewers.entry(access.viewer).or_default();
-        totals.facility = totals.facility.or(event.caller_facility.0);
+        totals.facility = totals.facility.or(event.caller_facility);
         totals.people.extend(access.person);
         totals.accesses += 1;
         totals.reads += u32::from(matches!(access.kind, AccessKind::Read | AccessKind::ListRead));

@@ -16,8 +16,8 @@ use api::{FieldError, MutatingRequest, Problem, names, v1};
 use auth::accounts::StaffAccounts;
 use i18n::t;
 use ledger::model::{
-    AccountProfile, AccountStatus, AddedField, Author, FacilityId, Feature, Permission,
-    PermissionReason, Permissions, Revision, Role, Username,
+    AccountProfile, AccountStatus, Author, FacilityId, Feature, Permission, PermissionReason,
+    Permissions, Revision, Role, Username,
 };
 use ledger::operations::{
     EndTakenPermission, InviteAccount, ReinviteAccount, RevokeAccount, SetAccountJob,
@@ -79,7 +79,7 @@ impl AccountManager {
                 username,
                 facility,
                 manager: input.manager,
-                job: AddedField(job),
+                job,
             },
             name,
         };

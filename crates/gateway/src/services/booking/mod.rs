@@ -27,9 +27,7 @@ use crate::streams::bookings::{self, BookingResponses};
 use api::convert::{booking, commitment, place};
 use api::{FieldError, names, time, v1};
 use i18n::t;
-use ledger::model::{
-    AddedField, CommitmentId, Ending, Feature, Moment, Place, Revision, Status as Stands,
-};
+use ledger::model::{CommitmentId, Ending, Feature, Moment, Place, Revision, Status as Stands};
 use ledger::operations::{
     Arrive, Confirm, Correct, Discharge, Dispute, Extend, Fulfil, NoShow, Release, Routes,
     ShredEnvelope, Transfer,
@@ -119,7 +117,7 @@ impl BookingService for BookingHandler {
         let operation = |_: &View, input: &v1::RecordDischargeRequest| {
             let commitment = names::commitment("name", &input.name)?;
             let time = input.discharge_time.map(|it| time::moment("discharge_time", &it));
-            Ok(Operation::Discharge(Discharge { commitment, time: AddedField(time.transpose()?) }))
+            Ok(Operation::Discharge(Discharge { commitment, time: time.transpose()? }))
         };
         self.0.handle_change(request, operation).await
     }
@@ -192,7 +190,7 @@ async fn record_arrival(
     let commitment = names::commitment("name", &input.name)?;
     let time = input.arrive_time.map(|it| time::moment(field, &it)).transpose()?;
 
-    let arrive = Arrive { commitment, time: AddedField(time) };
+    let arrive = Arrive { commitment, time };
     let operation = |_: &View, _: &_| Ok(Operation::Arrive(arrive.clone()));
     match gateway.change_without_result(call, input, operation).await {
         Err(error) if time.is_some() && error.reason() == v1::ErrorReason::OutOfBounds => {
@@ -275,7 +273,7 @@ async fn transfer_booking(
     call: &CallContext,
     input: &v1::TransferBookingRequest,
 ) -> Result<v1::GrantResponse, ApiError> {
-    let routes = AddedField(Box::pin(transfer_routes(gateway, call, input)).await?);
+    let routes = Box::pin(transfer_routes(gateway, call, input)).await?;
     let operation = |view: &View, input: &v1::TransferBookingRequest| {
         let transfer = booking::parse_transfer(view, input)?;
         ward_age::WardChoice::new(gateway, call, view, input)?.check_transfer(&transfer)?;

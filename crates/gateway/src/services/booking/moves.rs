@@ -35,7 +35,7 @@ async fn successor(
     id: CommitmentId,
 ) -> Result<Option<CommitmentId>, ApiError> {
     if let Some(booking) = view.commitment(id) {
-        return Ok(booking.extras().successor.0);
+        return Ok(booking.extras().successor);
     }
     if view.missing_commitment_error(id) != Rejection::Forgotten {
         return Ok(None);

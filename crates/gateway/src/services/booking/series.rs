@@ -12,9 +12,7 @@ use api::convert::schedule::{YEAR_WEEKS, numbers_to_bits};
 use api::validate::check_range;
 use api::{FieldError, Problem, names, time, v1};
 use ledger::limits::SERIES_VISITS_MAX;
-use ledger::model::{
-    AddedField, CommitmentId, Ending, Feature, PersonId, Place, SeriesOptions, Status,
-};
+use ledger::model::{CommitmentId, Ending, Feature, PersonId, Place, SeriesOptions, Status};
 use ledger::operations::{BookSeries, CancelSeries, TransferSeries};
 use ledger::{Done, Operation, Rejection, View};
 use prost::bytes::Bytes;
@@ -39,8 +37,8 @@ pub(super) async fn book(
         .take(count.into())
         .collect();
     let best_effort = input.best_effort;
-    let practitioner = AddedField(view.practitioner(place));
-    let options = AddedField(parse_options(&view, input, person)?);
+    let practitioner = view.practitioner(place);
+    let options = parse_options(&view, input, person)?;
     let operation = BookSeries { service, person, starts, best_effort, practitioner, options };
     let booker = booker_for_caller(&view, call, call.caller.resolve_author(input.author.as_ref())?);
     let now = gateway.now(&view);

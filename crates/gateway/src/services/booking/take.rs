@@ -49,7 +49,7 @@ pub(super) async fn hold(
     response.in_the_way =
         gateway.find_conflicts(call, &changed, created_commitments(&changed)).await;
     response.summary_omitted =
-        is_summary_omitted(gateway, input.summary.as_ref(), summary.0.as_deref());
+        is_summary_omitted(gateway, input.summary.as_ref(), summary.as_deref());
     response.suggested_pathways = suggested_pathways(gateway, &input.legs, input.summary.as_ref());
     Ok(response)
 }
@@ -90,7 +90,7 @@ pub(super) async fn book(
     response.in_the_way =
         gateway.find_conflicts(call, &changed, created_commitments(&changed)).await;
     response.summary_omitted =
-        is_summary_omitted(gateway, input.summary.as_ref(), summary.0.as_deref());
+        is_summary_omitted(gateway, input.summary.as_ref(), summary.as_deref());
     response.suggested_pathways = suggested_pathways(gateway, &input.legs, input.summary.as_ref());
     Ok(response)
 }
@@ -178,7 +178,7 @@ fn consent_hold(input: v1::BookRequest) -> Result<v1::CreateHoldRequest, FieldEr
 
 /// Drops the agreed time if the cluster cannot store it yet, so that the patient still gets a bed.
 fn to_operation(view: &View, mut hold: Hold) -> Operation {
-    hold.agreed.0.take_if(|_| !view.level().supports(Feature::DirectTransfers));
+    hold.agreed.take_if(|_| !view.level().supports(Feature::DirectTransfers));
     Operation::Hold(hold)
 }
 
@@ -190,7 +190,7 @@ async fn check_agreed_transfer<T: MutatingRequest + Sync>(
 ) -> Result<(), ApiError> {
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let hold = parse(&view, input)?;
-    let Some(agreed) = hold.agreed.0 else { return Ok(()) };
+    let Some(agreed) = hold.agreed else { return Ok(()) };
 
     let author = call.caller.resolve_author(input.author())?;
     if names_slot(&hold) || author.is_some_and(|author| author.role == Role::Citizen) {

@@ -113,7 +113,7 @@ pub(super) fn day_problem(
     zone: Zone,
     start: Moment,
 ) -> VisitProblem {
-    let Some(timetable) = &service.timetable.0 else { return VisitProblem::NoSlot };
+    let Some(timetable) = &service.timetable else { return VisitProblem::NoSlot };
     let local = zone.to_local(start);
     let day = local.date.day_number();
     let minute = local.time.second_of_day() / 60;

@@ -56,7 +56,7 @@ impl<'a> WardChoice<'a> {
         hold: &Hold,
         summary: Option<&v1::CaseSummary>,
     ) -> Result<(), FieldError> {
-        if hold.agreed.0.is_some() {
+        if hold.agreed.is_some() {
             return Ok(());
         }
 

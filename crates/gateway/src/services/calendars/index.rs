@@ -97,7 +97,7 @@ impl Booking {
             id: commitment,
             slot,
             service,
-            start: visit.0.as_ref().and_then(|flags| flags.promised).unwrap_or(start),
+            start: visit.as_ref().and_then(|flags| flags.promised).unwrap_or(start),
             granted: event.moment,
             status: if booked { Status::Booked } else { Status::Held },
             modality: None,

@@ -15,7 +15,7 @@ use api::v1::ErrorReason;
 use api::{FieldError, Problem, names, v1};
 use i18n::t;
 use identity::Envelope;
-use ledger::model::{AddedField, Day, DocumentRequest, DocumentRequestId, Moment, Purpose};
+use ledger::model::{Day, DocumentRequest, DocumentRequestId, Moment, Purpose};
 use ledger::operations::{
     CloseDocumentRequest, DeclineDocument, FetchDocument, PublishDocument, ReadDocuments,
     RemoveDocument, RequestDocument, SendDocument,
@@ -109,7 +109,7 @@ pub(super) async fn request(
     let operation = |view: &View, input: &v1::RequestDocumentRequest| {
         let reader = facility_or_own(view, call, &input.facility)?;
         let person = patient.find("person", view)?;
-        let has_store = AddedField(has_store(gateway, view).then_some(true));
+        let has_store = has_store(gateway, view).then_some(true);
         Ok(Operation::RequestDocument(RequestDocument { document, person, reader, has_store }))
     };
     respond(gateway, call, None, &gateway.change(call, input, operation).await?).await

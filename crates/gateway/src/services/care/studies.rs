@@ -8,7 +8,7 @@ use crate::errors::ApiError;
 use crate::state::GatewayState;
 use api::convert::care::study;
 use api::{FieldError, InputError, Problem, names, v1};
-use ledger::model::{AddedField, CommitmentId, ServiceKind, Study, StudyId};
+use ledger::model::{CommitmentId, ServiceKind, Study, StudyId};
 use ledger::operations::{BookStudy, CancelStudy};
 use ledger::{Operation, Rejection, View};
 use std::sync::Arc;
@@ -29,12 +29,12 @@ pub(super) async fn book(
         let problem = Problem::MutuallyExclusive { other: "without_visit" };
         return Err(FieldError::new("visit_place", problem).into());
     }
-    let mut order = AddedField(None);
+    let mut order = None;
     if let Some(input) = &input.order {
         let view = gateway.replica.view();
         study_orders::check_enabled(gateway, &view)?;
         let facility = facility_or_own(&view, call, "").ok();
-        order.0 = Some(Arc::new(study::parse_order(input, facility)?));
+        order = Some(Arc::new(study::parse_order(input, facility)?));
     }
 
     let operation = |view: &View, input: &v1::BookStudyRequest| {
@@ -62,7 +62,7 @@ pub(super) async fn book(
         let is_alone = input.without_visit
             || input.visit_place.is_empty() && old.is_some_and(|it| it.consultation().is_none());
         let visit = (!is_alone).then(visit).transpose()?;
-        let without_visit = AddedField(is_alone.then_some(true));
+        let without_visit = is_alone.then_some(true);
         if let Some(old) = old.filter(|it| it.result.is_some() && input.study_place.is_empty()) {
             let visit = visit.ok_or_else(|| FieldError::new("visit_place", Problem::Missing))?;
             let result_seconds = old.result_seconds;

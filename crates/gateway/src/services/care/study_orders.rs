@@ -57,7 +57,7 @@ fn read(
 ) -> Option<(Grant, v1::StudyOrder)> {
     let Viewer { view, now, author, .. } = *viewer;
     let id = names::numbered("name", name).ok()?;
-    let order = view.studies().get(id)?.order.0.as_ref().filter(|_| view.stores_details())?;
+    let order = view.studies().get(id)?.order.as_ref().filter(|_| view.stores_details())?;
 
     permissions::check(view, Some(author), now, permissions::STUDY_ORDERS).ok()?;
     let grant = viewer.decide(&Resource::StudyOrder(id, order.facility)).ok()?;

@@ -146,10 +146,10 @@ impl<'a> Comparison<'a> {
         };
         let [was_open, is_open] = [old, new].map(|it| it.status == ServiceStatus::Open);
         let [had_slots, has_slots] =
-            [old, new].map(|it| it.timetable.0.is_some() || !it.agendas.is_empty());
+            [old, new].map(|it| it.timetable.is_some() || !it.agendas.is_empty());
         let [old_beds, new_beds] = [old, new].map(|it| it.ward.as_ref().map(|it| it.registered));
         let [old_hours, new_hours] =
-            [old, new].map(|it| it.timetable.0.as_ref().map(|it| it.schedule.hours()));
+            [old, new].map(|it| it.timetable.as_ref().map(|it| it.schedule.hours()));
 
         self.add(Kind::ServicesClosed, (was_open && !is_open).into());
         self.add(Kind::ServicesOpened, (!was_open && is_open).into());
@@ -161,7 +161,7 @@ impl<'a> Comparison<'a> {
     /// Compares the slots and bookings of a clinic that keeps or gets slots.
     fn compare_slots(&mut self, id: ServiceId) {
         let service = self.after.service(id);
-        let Some(service) = service.filter(|it| it.timetable.0.is_some() || !it.agendas.is_empty())
+        let Some(service) = service.filter(|it| it.timetable.is_some() || !it.agendas.is_empty())
         else {
             return;
         };

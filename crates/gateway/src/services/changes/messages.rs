@@ -62,7 +62,7 @@ pub(super) fn change(
         restored: change.restored,
         lost: change.lost,
         undoing: change.cursor.is_some(),
-        undoes: change.origin.0.map_or(0, |origin| origin.change.0),
+        undoes: change.origin.map_or(0, |origin| origin.change.0),
         reversal: change.is_reversal(),
         services: view.clinics_of_change(id).map(|it| names::service_name(view, it)).collect(),
     }

@@ -110,7 +110,7 @@ fn preview(
 fn restored_hours(before: &View, after: &View, id: Revision) -> Vec<v1::Schedule> {
     let changed = before.clinics_of_change(id).filter_map(|clinic| {
         let [old, new] = [before, after]
-            .map(|view| Some(view.service(clinic)?.timetable.0.as_ref()?.schedule.hours()));
+            .map(|view| Some(view.service(clinic)?.timetable.as_ref()?.schedule.hours()));
         let hours = new.filter(|new| old.as_ref() != Some(new))?;
         Some(v1::Schedule {
             service: names::service_name(after, clinic),
@@ -132,7 +132,7 @@ fn undo_on_copy(
     let (mut batches, mut clinics) = (0, 0);
     while batches < UNDO_BATCHES_MAX && clinics < UNDO_CLINICS_MAX {
         let undo = undo::next_command(ledger, id, strand, now)?;
-        if undo.schedule.0.is_some() {
+        if undo.schedule.is_some() {
             clinics += 1;
         } else {
             batches += 1;

@@ -7,7 +7,7 @@ use crate::errors::ApiError;
 use crate::services::schedules::slots_for_undo;
 use crate::state::GatewayState;
 use api::v1::{self, ErrorReason};
-use ledger::model::{AddedField, Moment, Revision};
+use ledger::model::{Moment, Revision};
 use ledger::operations::UndoChange;
 use ledger::{Operation, Rejection, View};
 use replica::Consistency;
@@ -48,5 +48,5 @@ pub(super) fn next_command(
         Some((service, schedule)) => slots_for_undo(view, service, schedule, strand, now)?,
         None => None,
     };
-    Ok(UndoChange { change: id.0, schedule: AddedField(slots.map(Arc::new)) })
+    Ok(UndoChange { change: id.0, schedule: slots.map(Arc::new) })
 }

@@ -10,7 +10,7 @@ use api::limits::{ADULT_YEARS, NEWBORN_DAYS};
 use api::v1;
 use ledger::View;
 use ledger::model::{
-    AddedField, AgeGroup, Case, Commitment, Day, DetailField, Feature, Moment, NeedKind, PersonId,
+    AgeGroup, Case, Commitment, Day, DetailField, Feature, Moment, NeedKind, PersonId,
     PersonStatus, Place, Referral, Role, Triage,
 };
 
@@ -112,7 +112,7 @@ pub(super) fn corrected_age_of_case(
     view: &View,
     case: Case,
     age_years: Option<u32>,
-) -> AddedField<AgeGroup> {
+) -> Option<AgeGroup> {
     // This node may not know of a new case yet.
     let may_be_bed = match case {
         Case::OfReferral { referral } => view.referral(referral).is_none_or(is_for_bed),
@@ -126,16 +126,16 @@ pub(super) fn corrected_age_of_person(
     view: &View,
     person: PersonId,
     age_years: Option<u32>,
-) -> AddedField<AgeGroup> {
+) -> Option<AgeGroup> {
     let mut places = view.live_commitments_of_person(person).filter_map(|id| view.commitment(id));
     let has_bed = places.any(is_bed) || view.referrals_of(person).any(|(_, it)| is_for_bed(it));
     corrected_age(view, age_years.filter(|_| has_bed))
 }
 
 /// The age group enters the log unencrypted, so callers pass an age only if it can affect a bed.
-fn corrected_age(view: &View, age_years: Option<u32>) -> AddedField<AgeGroup> {
+fn corrected_age(view: &View, age_years: Option<u32>) -> Option<AgeGroup> {
     let age_years = age_years.filter(|_| view.level().supports(Feature::AgeCorrections));
-    AddedField(age_years.and_then(need::required_age_group))
+    age_years.and_then(need::required_age_group)
 }
 
 const fn is_bed(commitment: &Commitment) -> bool {

@@ -175,7 +175,7 @@ pub(super) fn sender_of(view: &View, person: PersonId, case: Case) -> Option<Fac
     // A booking does not record its author's facility, but their account and their statements do.
     let author = referral.map(|it| it.author).or_else(|| booking?.author)?;
     view.account_by_login(author).map(|account| account.profile.facility).or_else(|| {
-        let mut statements = view.consents_of(person).filter_map(|(_, it)| it.attestation.0);
+        let mut statements = view.consents_of(person).filter_map(|(_, it)| it.attestation);
         statements.find(|it| it.recorded_by == author)?.facility
     })
 }

@@ -12,7 +12,7 @@ use api::limits::ADULT_YEARS;
 use api::{names, v1};
 use auth::Profile;
 use identity::Curp;
-use ledger::model::{AddedField, Author, Detail, DetailField, InstitutionCode, PersonId, Revision};
+use ledger::model::{Author, Detail, DetailField, InstitutionCode, PersonId, Revision};
 use ledger::operations::PutDetails;
 use ledger::{Operation, Outcome, Rejection, View};
 
@@ -92,7 +92,7 @@ pub(super) fn put_details(
         set,
         clear: Vec::new(),
         add_only: add_only.to_vec(),
-        age: AddedField(None),
+        age: None,
     })
 }
 

@@ -8,7 +8,7 @@ use crate::state::GatewayState;
 use api::v1;
 use identity::{Binding, Keys};
 use ledger::View;
-use ledger::model::{self, AddedField, Encrypted, Feature, InitialSummary, Sealed};
+use ledger::model::{self, Encrypted, Feature, InitialSummary, Sealed};
 use prost::Message;
 
 /// The most bytes of a reason that stay in memory.
@@ -20,7 +20,7 @@ const ELLIPSIS: &str = "…";
 pub(super) struct EncryptedSummary {
     /// `None` if the summary is empty.
     pub value: Option<Encrypted>,
-    pub whole: AddedField<Sealed>,
+    pub whole: Option<Sealed>,
 }
 
 /// Whether the cluster can store only the start of this summary's reason, until its upgrade ends.
@@ -55,7 +55,7 @@ pub(super) fn encrypt_summary(
 
     let plaintext = Some(short.encode_to_vec()).filter(|bytes| !bytes.is_empty());
     let value = plaintext.map(|it| keys.encrypt(binding, &it).expect("a short summary fits"));
-    EncryptedSummary { value, whole: AddedField(whole) }
+    EncryptedSummary { value, whole }
 }
 
 /// Decrypts a summary with its whole reason, which may take a read of the disk.
@@ -65,8 +65,8 @@ pub(super) fn decrypt_summary(
     stored: &model::CaseSummary,
 ) -> Option<v1::CaseSummary> {
     let binding =
-        stored.request.0.map_or(Binding::Summary(stored.written_for), Binding::InitialSummary);
-    let plaintext = match stored.whole.0 {
+        stored.request.map_or(Binding::Summary(stored.written_for), Binding::InitialSummary);
+    let plaintext = match stored.whole {
         Some(stub) => keys.decrypt_long(binding, &view.long_reason(stub)),
         None => keys.decrypt(binding, &stored.value),
     };

@@ -16,7 +16,7 @@ use api::convert::{details, request};
 use api::{FieldError, MutatingRequest, Problem, names, v1};
 use i18n::t;
 use identity::Binding;
-use ledger::model::{AddedField, Author, DetailField, Feature, InitialSummary, PersonId, Role};
+use ledger::model::{Author, DetailField, Feature, InitialSummary, PersonId, Role};
 use ledger::operations::{PutDetails, PutSummary, VerifyPhone};
 use ledger::{Operation, Rejection, View};
 use std::sync::Arc;
@@ -164,9 +164,9 @@ pub(crate) async fn mark_phone_verified(
         return Err(Rejection::PhoneChanged.into());
     }
     let mut phone = stored.ok_or(Rejection::PhoneChanged)?;
-    let mut attestation = AddedField(None);
+    let mut attestation = None;
     if view.level().supports(Feature::CodeSignIn) {
-        attestation.0 = Some(attest(&viewer, &call.caller, person)?);
+        attestation = Some(attest(&viewer, &call.caller, person)?);
     }
 
     // The phone is that of the citizen who verifies it. A session that staff vouched for cannot
@@ -218,8 +218,8 @@ pub(in crate::services) fn initial_summary(
     call: &CallContext,
     input: &dyn MutatingRequest,
     summary: Option<&v1::CaseSummary>,
-) -> Result<AddedField<Arc<InitialSummary>>, ApiError> {
-    let Some(summary) = summary else { return Ok(AddedField(None)) };
+) -> Result<Option<Arc<InitialSummary>>, ApiError> {
+    let Some(summary) = summary else { return Ok(None) };
     let summary = details::validate_summary(summary).map_err(|error| error.within("summary"))?;
     let request = request::parse_uuid("request_id", input.request_id())?;
     let author = call.caller.resolve_author(input.author())?;
@@ -229,15 +229,15 @@ pub(in crate::services) fn initial_summary(
         view.level().supports(Feature::InitialSummaries) && view.stores_details()
     });
     let Some(keys) = gateway.details_keys().ok().filter(|_| is_staff && is_enabled) else {
-        return Ok(AddedField(None));
+        return Ok(None);
     };
 
     let EncryptedSummary { value, mut whole } =
         encrypt_summary(&keys, Binding::InitialSummary(request), &summary);
     if gateway.replica.with_latest_view(|view| is_cut_short(view, &summary)) {
-        whole = AddedField(None);
+        whole = None;
     }
-    Ok(AddedField(value.map(|value| Arc::new(InitialSummary { request, value, whole }))))
+    Ok(value.map(|value| Arc::new(InitialSummary { request, value, whole })))
 }
 
 /// Fails with the ledger's own rejection if storing patient details is unsupported or disabled. It

@@ -20,8 +20,7 @@ use api::{names, v1};
 use identity::Curp;
 use ledger::limits::INCIDENT_PATIENTS_MAX;
 use ledger::model::{
-    AddedField, AgeGroup, Feature, Moment, NeedKind, PersonStatus, Purpose, Referral, RequestId,
-    Stage,
+    AgeGroup, Feature, Moment, NeedKind, PersonStatus, Purpose, Referral, RequestId, Stage,
 };
 use ledger::operations::{
     CloseReferral, EarlyCloseReason, IdentifyPatient, IncidentTarget, PatientIdentity,
@@ -113,14 +112,14 @@ async fn apply_identity(
         return Err(Rejection::NotYours.into());
     }
 
-    let mut register_as = AddedField(None);
+    let mut register_as = None;
     let identity = match &subject {
         PersonRef::IdentifierTokens(tokens)
             if tokens.status == PersonStatus::Registered && tokens.find(&view).is_none() =>
         {
             if view.level().supports(Feature::IdentificationUndo) {
                 let request = request::parse_uuid("request_id", &input.request_id)?;
-                register_as.0 = Some(tokens.person_id(&view, request));
+                register_as = Some(tokens.person_id(&view, request));
             }
             PatientIdentity::Unregistered(tokens.current_link)
         }
@@ -137,8 +136,7 @@ async fn apply_identity(
     }
 
     let can_correct_age = view.level().supports(Feature::IdentificationUndo) && record.awaits_bed();
-    let age =
-        AddedField(corrected_age(input, record, gateway.now(&view)).filter(|_| can_correct_age));
+    let age = corrected_age(input, record, gateway.now(&view)).filter(|_| can_correct_age);
     let operation =
         Operation::IdentifyPatient(IdentifyPatient { referral, identity, register_as, age });
     deaths::check_confirmed(gateway, call, input.death_confirmed, &|_| Ok(operation.clone()))

@@ -11,7 +11,7 @@ use api::convert::{incident, request};
 use api::v1::ErrorReason;
 use api::{FieldError, MutatingRequest, names, v1};
 use i18n::t;
-use ledger::model::{AddedField, IncidentId, PersonId, Referral, ReferralId};
+use ledger::model::{IncidentId, PersonId, Referral, ReferralId};
 use ledger::operations::{AddIncidentPatients, IncidentPatient, IncidentTarget, InitialOffering};
 use ledger::{Done, Operation, Rejection, View};
 use replica::Consistency;
@@ -85,7 +85,7 @@ async fn place<T: MutatingRequest + Sync>(
             need: patient.need,
             triage: patient.triage,
             initial_offering: InitialOffering::default(),
-            deceased: AddedField(patient.is_deceased.then_some(true)),
+            deceased: patient.is_deceased.then_some(true),
         });
     }
     let author = call.caller.resolve_author(input.author())?;

@@ -140,7 +140,7 @@ fn delivery_status(
     let revoked = carrier.links_revoked(view, now);
     // Neither a message from before a cancellation counts, nor one to a former recipient.
     let delivery = carrier.booking.delivery().filter(|Delivery { message, .. }| {
-        message.links_revoked.0 == revoked && (!is_cancelled || message.topic == Topic::Cancelled)
+        message.links_revoked == revoked && (!is_cancelled || message.topic == Topic::Cancelled)
     });
     // The notice of a closure can wait for hours, and an earlier change must not pass for it.
     let delivery = delivery.filter(|delivery| {
@@ -155,7 +155,7 @@ fn delivery_status(
     // The deadline of an ended booking is the time at which it ended.
     let changed = if is_cancelled { booking.deadline } else { queued };
     let extras = || [booking, visit.booking].into_iter().map(|it| it.extras());
-    let called = extras().filter_map(|extras| extras.called.0).max().filter(|at| *at >= changed);
+    let called = extras().filter_map(|extras| extras.called).max().filter(|at| *at >= changed);
     let media = || Recipient::for_visit(gateway, view, &visit, None, now).map_or(0, |it| it.media);
     let (status, topic, updated) = match delivery {
         Some(delivery) => {
@@ -192,7 +192,7 @@ fn delivery_status(
         DeliveryStatus::Accepted => is_overdue,
         _ => matches!(status, DeliveryStatus::Failed | DeliveryStatus::NoContact),
     };
-    let mut confirmations = extras().filter_map(|extras| extras.attendance_confirmed_at.0);
+    let mut confirmations = extras().filter_map(|extras| extras.attendance_confirmed_at);
     let has_confirmed =
         confirmations.any(|at| at >= changed) && !is_cancelled && !is_stranded(view, id);
     let is_expected = now < visit.start && booking.status != Status::Arrived;
@@ -213,11 +213,11 @@ fn delivery_status(
 
 /// If no receipt is expected, an accepted message counts as delivered.
 fn awaits_receipt(delivery: &Delivery) -> bool {
-    delivery.accepted && delivery.receipts.0.is_some_and(Providers::awaits_receipt)
+    delivery.accepted && delivery.receipts.is_some_and(Providers::awaits_receipt)
 }
 
 fn is_receipt_overdue(gateway: &GatewayState, delivery: &Delivery, now: Moment) -> bool {
-    let receipts = delivery.receipts.0.unwrap_or_default();
+    let receipts = delivery.receipts.unwrap_or_default();
     let age = now.seconds_since(delivery.updated);
     let messenger = gateway.settings.messenger.borrow();
     awaits_receipt(delivery)

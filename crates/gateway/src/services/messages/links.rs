@@ -15,7 +15,7 @@ use api::v1::ErrorReason;
 use api::v1::answer_link_request::Answer;
 use api::{FieldError, Problem, names, time, v1};
 use identity::Keys;
-use ledger::model::{AddedField, Author, CommitmentId, Moment, PersonId, Role};
+use ledger::model::{Author, CommitmentId, Moment, PersonId, Role};
 use ledger::operations::AnswerLink;
 use ledger::{Operation, Rejection, View};
 use replica::Consistency;
@@ -120,7 +120,7 @@ pub(super) async fn answer(
     let operation = if input.answer() == Answer::Join {
         arrival_from_home(gateway, &view, &call, "answer", commitment)?
     } else if gateway.now(&view) < start {
-        Operation::AnswerLink(AnswerLink { commitment, confirms, reply: AddedField(None) })
+        Operation::AnswerLink(AnswerLink { commitment, confirms, reply: None })
     } else {
         return Err(Rejection::SlotBegun.into());
     };

@@ -10,7 +10,7 @@ use crate::state::GatewayState;
 use api::time;
 use api::v1::{self, DeliveryStatus};
 use ledger::model::{
-    AddedField, Audience, FacilityId, Medium, Moment, Notice, NoticeFollowUp, PersonId, Provider,
+    Audience, FacilityId, Medium, Moment, Notice, NoticeFollowUp, PersonId, Provider,
     ReceiptStatus, Receipts,
 };
 use ledger::{Operation, View};
@@ -290,7 +290,7 @@ fn compose<S: Source>(
         let writer = messenger.writer(language, medium, patient);
         let Wording { text, template } = S::write(gateway, view, id, writer)?;
         // A restored cluster may reuse a message's number, so the ID also covers the content.
-        let content = ledger::record_hash(0, &(text.as_bytes().to_vec(), AddedField(revoked)));
+        let content = ledger::record_hash(revoked.map_or(0, Moment::micros), text.as_bytes());
         let id = format!("{}{id}-{number}-{:08x}", S::ID_PREFIX, content as u32);
         Some((medium, OutgoingMessage { id, to, kind: S::KIND, language, text, template }))
     });

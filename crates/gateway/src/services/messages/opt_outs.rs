@@ -5,7 +5,7 @@ use super::callbacks::commit;
 use super::replies::reply_source;
 use crate::state::GatewayState;
 use identity::{Binding, Keys};
-use ledger::model::{AddedField, Encrypted, Feature, ReplySource};
+use ledger::model::{Encrypted, Feature, ReplySource};
 use ledger::operations::PutOptOut;
 use ledger::{Command, Operation, View};
 use workers::limits::{MESSAGE_BATCH, MESSAGE_SWEEP_PAUSE};
@@ -45,7 +45,7 @@ fn operation(keys: &Keys, phone: &[u8], opts_out: bool, reply: Option<ReplySourc
     Operation::PutOptOut(PutOptOut {
         remove: keys.all_ciphertexts(Binding::OptOut, phone),
         add,
-        reply: AddedField(reply),
+        reply,
     })
 }
 

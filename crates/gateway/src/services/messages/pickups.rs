@@ -7,7 +7,7 @@ use api::convert::care::facility_summary;
 use api::v1::MessageKind;
 use api::{FieldError, Problem, names, time, v1};
 use ledger::limits::RESERVATION_SECONDS;
-use ledger::model::{AddedField, Audience, Feature, LineId, Moment, Notice, PrescriptionLine};
+use ledger::model::{Audience, Feature, LineId, Moment, Notice, PrescriptionLine};
 use ledger::operations::{RecordLineCall, RecordLineNotice};
 use ledger::{Operation, View};
 use notifications::OutgoingMessage;
@@ -44,7 +44,7 @@ impl Source for Pickups {
             number: line.notices,
             person: line.person,
             status: line.notice,
-            audience: line.audience.0,
+            audience: line.audience,
             revoked: view.pickup_code_revoked(line, now),
             quiet_at: has_left.then_some(line.issuer),
         })
@@ -62,7 +62,7 @@ impl Source for Pickups {
         let pickup = match reserved {
             Some((reservation, pharmacy)) => Pickup::Reserved(Reservation {
                 place: (&pharmacy.profile).into(),
-                telephone: pharmacy.profile.telephone.0.as_deref().unwrap_or_default(),
+                telephone: pharmacy.profile.telephone.as_deref().unwrap_or_default(),
                 zone: parse_zone_or_default(&pharmacy.profile.zone),
                 deadline: reservation.deadline,
                 packs: reservation.packs,
@@ -86,8 +86,8 @@ impl Source for Pickups {
             line: LineId(notice.id),
             number: notice.number,
             delivered: attempt.is_sent(),
-            audience: AddedField(is_recorded.then_some(audience)),
-            awaits_receipt: AddedField(has_calls.then_some(attempt == Attempt::Accepted)),
+            audience: is_recorded.then_some(audience),
+            awaits_receipt: has_calls.then_some(attempt == Attempt::Accepted),
         })
     }
 }

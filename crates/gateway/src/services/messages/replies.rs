@@ -12,8 +12,8 @@ use api::convert::details::normalize_phone;
 use futures::FutureExt;
 use i18n::{Language, t};
 use ledger::model::{
-    AddedField, CommitmentId, Ending, Feature, Medium, Moment, Provider, ReplyKey, ReplyOutcome,
-    ReplySource, Status,
+    CommitmentId, Ending, Feature, Medium, Moment, Provider, ReplyKey, ReplyOutcome, ReplySource,
+    Status,
 };
 use ledger::operations::AnswerLink;
 use ledger::{Command, Operation, View};
@@ -182,7 +182,7 @@ impl Replies {
         let message = visit.booking.delivery()?.message;
         let is_valid = recipient.address(Medium::Phone) == Some(phone)
             && message.media & Medium::Phone as u8 != 0
-            && message.links_revoked.0 == visit.links_revoked(view, now)
+            && message.links_revoked == visit.links_revoked(view, now)
             && now < visit.start;
         is_valid.then(|| (visit, recipient.language()))
     }
@@ -201,14 +201,11 @@ impl Replies {
             return None;
         }
 
-        let operation = Operation::AnswerLink(AnswerLink {
-            commitment: visit.id,
-            confirms,
-            reply: AddedField(source),
-        });
+        let operation =
+            Operation::AnswerLink(AnswerLink { commitment: visit.id, confirms, reply: source });
         let mut command = Command::without_request_id(operation);
         command.author = Some(LINK_AUTHOR);
-        command.caller.person.0 = Some(visit.person);
+        command.caller.person = Some(visit.person);
         let is_done =
             !(confirms && is_stranded(view, visit.id)) && commit(&self.gateway, command).await;
 

@@ -15,7 +15,7 @@ use api::v1::ErrorReason;
 use api::{FieldError, Problem, time, v1};
 use calendar::LocalDate;
 use ledger::limits::CANDIDATES_MAX;
-use ledger::model::{AddedField, Booker, CommitmentId, Moment, Place, ServiceId, SlotId, Status};
+use ledger::model::{Booker, CommitmentId, Moment, Place, ServiceId, SlotId, Status};
 use ledger::operations::Transfer;
 use ledger::{Operation, Rejection, View};
 use replica::Consistency;
@@ -117,8 +117,8 @@ impl<'a> Alternatives<'a> {
             commitment: self.commitment,
             candidates,
             arrival_seconds: 0,
-            routes: AddedField(None),
-            options: AddedField(None),
+            routes: None,
+            options: None,
         })
     }
 }
@@ -190,7 +190,7 @@ fn completed_move(
     visit: &Visit<'_>,
     start: Moment,
 ) -> Option<v1::MoveLinkedBookingResponse> {
-    let successor = visit.booking.extras().successor.0?;
+    let successor = visit.booking.extras().successor?;
     let moved = Visit::for_commitment(view, successor).filter(|moved| moved.start == start)?;
     let keys = gateway.settings.identity_keys.get()?;
     let now = gateway.now(view);

@@ -37,7 +37,7 @@ impl Source for Results {
     fn latest(view: &View, id: u64, now: Moment) -> Option<LatestNotice> {
         let result = view.attachments().get(AttachmentId(id))?;
         let notice =
-            result.notice.0.filter(|it| it.status == Notice::Pending || is_recent(it, now))?;
+            result.notice.filter(|it| it.status == Notice::Pending || is_recent(it, now))?;
         Some(LatestNotice {
             id,
             number: if result.file.is_some() { RELEASE } else { WITHDRAWAL },
@@ -51,7 +51,7 @@ impl Source for Results {
 
     fn write(gateway: &GatewayState, view: &View, id: u64, writer: Writer<'_>) -> Option<Wording> {
         let result = view.attachments().get(AttachmentId(id))?;
-        if !is_recent(&result.notice.0?, gateway.now(view)) {
+        if !is_recent(&result.notice?, gateway.now(view)) {
             return None;
         }
 
@@ -94,7 +94,7 @@ pub(super) fn delivery_status(
     result: &Attachment,
 ) -> Option<(v1::Delivery, bool)> {
     let now = gateway.now(view);
-    let notice = result.notice.0?;
+    let notice = result.notice?;
     let age = now.seconds_since(notice.queued);
     if age >= RESULT_CALL_SECONDS || view.person(result.person).ok()?.1.has_died() {
         return None;

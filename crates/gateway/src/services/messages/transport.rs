@@ -86,7 +86,7 @@ impl Transport for Channels {
             _ => None,
         };
         let keys = self.gateway.settings.identity_keys.get()?;
-        let token = links::token(&keys, visit, message.links_revoked.0, Some(&recipient));
+        let token = links::token(&keys, visit, message.links_revoked, Some(&recipient));
         let cancelled = series::cancelled_run(view, visit, now);
         let is_carrier = cancelled.len() > 1 && cancelled.last() == Some(&(visit.start, visit.id));
         let announcement = Announcement {
@@ -96,7 +96,7 @@ impl Transport for Channels {
             mode: visit.mode,
             zone: zone_of(visit),
             place: visit.profile.into(),
-            telephone: visit.profile.telephone.0.as_deref().unwrap_or_default(),
+            telephone: visit.profile.telephone.as_deref().unwrap_or_default(),
             deadline: visit.booking.deadline,
             previous: known,
             needs_preparation: !view.preparation(visit.id).is_empty(),
@@ -110,9 +110,9 @@ impl Transport for Channels {
         let writer = self.messenger.writer(recipient.language(), medium, patient);
         let Wording { text, template } = writer.appointment(&announcement);
         // A restored cluster may reuse a sequence number, so the ID also covers the content.
+        let content = (message.topic, message.facts_hash, message.lead_hours);
         let content =
-            (message.topic, message.facts_hash, message.lead_hours, message.links_revoked);
-        let content = ledger::record_hash(0, &content) as u32;
+            ledger::record_hash(message.links_revoked.map_or(0, Moment::micros), &content) as u32;
         Some(OutgoingMessage {
             id: format!("{}-{}-{content:08x}", visit.id.0, message.sequence),
             to: recipient.address(medium)?.to_owned(),

@@ -73,7 +73,7 @@ impl PendingReferral {
         let (id, referral) = view
             .referrals_of(person)
             .filter(|(_, it)| it.awaits_bed() && is_visible(gateway, &reader(), view, it))
-            .max_by_key(|(id, it)| (it.need.pathway.0.is_some(), *id))?;
+            .max_by_key(|(id, it)| (it.need.pathway.is_some(), *id))?;
 
         let mut declined_reason = String::new();
         if referral.need.pathway_answer() == Some(PathwayAnswer::Declined)

@@ -151,7 +151,7 @@ fn walk_in_slots(
         }
     }
     // A closure leaves open the slots that had begun when staff entered it.
-    if let Some(timetable) = &service.timetable.0 {
+    if let Some(timetable) = &service.timetable {
         slots.retain(|(start, _, place)| {
             let practitioner = view.practitioner(*place);
             is_closed_at(&timetable.schedule, zone, practitioner, time.max(*start)) == Ok(false)

@@ -27,9 +27,7 @@ pub(super) async fn check_triage(
         };
         match current.need.kind {
             NeedKind::Slot { .. } => needs::check_can_wait(view, changed.urgency()),
-            NeedKind::Bed { .. }
-                if current.triage.is_none() && current.need.pathway.0.is_some() =>
-            {
+            NeedKind::Bed { .. } if current.triage.is_none() && current.need.pathway.is_some() => {
                 needs::check_is_urgent(view, changed.urgency())
             }
             NeedKind::Bed { .. } => Ok(()),

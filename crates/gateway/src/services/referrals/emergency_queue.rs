@@ -21,7 +21,7 @@ pub(super) async fn get(
     let last_hour = queue.arrived.iter().filter(|time| now.seconds_since(**time) < 3_600);
     Ok(v1::GetEmergencyQueueResponse {
         emergencies_per_hour: queue.rate.into(),
-        stated: facility.emergency_rate.0.is_some(),
+        stated: facility.emergency_rate.is_some(),
         affects_ranking: view.queue_rule().is_some(),
         rule_unapproved: view.queue_rule().is_some_and(|rule| !rule.is_approved()),
         incoming: queue.expected.len() as u32,

@@ -65,7 +65,7 @@ impl ReferralService for ReferralHandler {
         }
         let summary = details::initial_summary(&self.0, &call, &input, input.summary.as_ref());
         let summary_omitted = summary.is_ok_and(|it| {
-            details::is_summary_omitted(&self.0, input.summary.as_ref(), it.0.as_deref())
+            details::is_summary_omitted(&self.0, input.summary.as_ref(), it.as_deref())
         });
         let response = self.assess_and_create(&call, &input).await;
         let suggestion = triage_suggestion(input.findings.as_ref());
@@ -344,7 +344,7 @@ async fn redirect(
     let choice = WardChoice { ward, expected, accepts_overcapacity: input.overcapacity };
     let plan = |record| router::plan_redirect(&index, &view, record, choice, gateway.now(&view));
     let planned = view.referral(referral).map(plan).unwrap_or_default();
-    let treatment = planned.0.as_ref().and_then(|offering| offering.decision.treatment.0);
+    let treatment = planned.0.as_ref().and_then(|offering| offering.decision.treatment);
     let is_worse = treatment.is_some_and(|it| it.tier > expected);
     let booked = view.referral(referral).and_then(|record| record.commitment);
     let has_moved = match input.expected_commitment.as_deref() {
@@ -380,7 +380,7 @@ pub(super) async fn treatment_plan(
     view: &Arc<View>,
     id: ReferralId,
 ) -> Option<v1::TreatmentPlan> {
-    let referral = view.referral(id).filter(|it| it.need.pathway.0.is_some() && it.awaits_bed())?;
+    let referral = view.referral(id).filter(|it| it.need.pathway.is_some() && it.awaits_bed())?;
     let index = gateway.service_index.get(view).await;
     plan_message(view, &router::plan_referral_treatment(&index, view, referral, gateway.now(view))?)
 }

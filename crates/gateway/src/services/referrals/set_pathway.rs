@@ -8,7 +8,7 @@ use api::convert::pathway;
 use api::v1::{self, ErrorReason};
 use api::{FieldError, Problem, names, time};
 use i18n::t;
-use ledger::model::{AddedField, Referral, Revision};
+use ledger::model::{Referral, Revision};
 use ledger::operations::SetPathway;
 use ledger::{Operation, View};
 
@@ -37,7 +37,7 @@ pub(super) async fn apply(
         corrections::check_pathway(gateway, call, referral, &input.request_id).await?;
     }
 
-    let decline = AddedField(input.no_pathway.then_some(true));
+    let decline = input.no_pathway.then_some(true);
     let correction = SetPathway { referral, pathway, onset, decline };
     let operation = |_: &View, _: &_| Ok(Operation::SetPathway(correction.clone()));
     let mut response = match gateway.change(call, input, operation).await {

@@ -157,7 +157,7 @@ impl<'a> Hospital<'a> {
 
     /// Returns a capability's state. Its patients enter through the `emergency` wards.
     fn capability(&self, capability: Capability, emergency: IntakeStatus) -> IntakeStatus {
-        let all = self.facility.profile.capabilities.0.as_deref();
+        let all = self.facility.profile.capabilities.as_deref();
         match all.and_then(|all| all.get(capability)) {
             Some(declared) if declared.is_absent => return status(State::Absent),
             Some(_) => {}

@@ -97,7 +97,7 @@ fn assess(view: &View, id: ReferralId, referral: &Referral) -> (Status, Moment) 
     }
 
     let crew = referral.crew();
-    let awaited = referral.acknowledgement.0.filter(|it| it.receipt.is_none());
+    let awaited = referral.acknowledgement.filter(|it| it.receipt.is_none());
     match (crew.and_then(|crew| crew.at_door), awaited) {
         (Some(since), Some(awaited)) => return (Status::AtDoor, since.min(awaited.due)),
         (Some(since), None) => return (Status::AtDoor, since.plus_seconds(HANDOVER_SECONDS)),
@@ -124,7 +124,7 @@ fn message(view: &View, id: ReferralId, referral: &Referral) -> v1::RegulatedCas
     let bed = referral.expected_bed();
     let booking = bed.and_then(|bed| view.commitment(bed.booking));
     let limit = referral.treatment().filter(|it| it.tier == TreatmentTier::Primary).map(|it| {
-        referral.need.onset.0.unwrap_or(referral.requested).plus_seconds(it.limit_seconds.into())
+        referral.need.onset.unwrap_or(referral.requested).plus_seconds(it.limit_seconds.into())
     });
     v1::RegulatedCase {
         referral: Some(summary),

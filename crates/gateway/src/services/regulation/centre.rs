@@ -60,7 +60,7 @@ fn notes(
     centre: FacilityId,
     now: Moment,
 ) -> impl DoubleEndedIterator<Item = &ShiftNote> {
-    let stored = view.facility(centre).and_then(|facility| facility.regulation.0.as_deref());
+    let stored = view.facility(centre).and_then(|facility| facility.regulation.as_deref());
     stored.into_iter().flat_map(move |it| it.notes_at(now))
 }
 

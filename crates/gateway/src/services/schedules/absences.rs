@@ -27,7 +27,7 @@ pub(super) fn replace(
         return Ok(());
     }
     let mut shifts = schedule.shifts.iter().chain(&schedule.extras);
-    if existing.is_none() && !shifts.any(|shift| shift.practitioner.0 == Some(practitioner)) {
+    if existing.is_none() && !shifts.any(|shift| shift.practitioner == Some(practitioner)) {
         let texts = t!("icalendar-no-shift", practitioner);
         return Err(FieldError::inconsistent("practitioner", texts));
     }
@@ -39,7 +39,7 @@ pub(super) fn replace(
     list.push(AbsenceImport { practitioner, absences, can_undo: true, replaced });
     store(schedule, list);
     drop_before(schedule, since);
-    match schedule.imports.0.as_ref().map_or(0, |imports| imports.size()) {
+    match schedule.imports.as_ref().map_or(0, |imports| imports.size()) {
         0..=IMPORTED_ABSENCES_MAX => Ok(()),
         count => {
             let texts = t!("icalendar-schedule-full", count, max = IMPORTED_ABSENCES_MAX);
@@ -75,18 +75,17 @@ pub(super) fn drop_before(schedule: &mut Schedule, day: Day) {
 fn store(schedule: &mut Schedule, mut list: Vec<AbsenceImport>) {
     list.retain(|import| !import.absences.is_empty() || !import.replaced.is_empty());
     list.order_by_key(|import| import.practitioner);
-    schedule.imports.0 = (!list.is_empty()).then(|| Prehashed::new(AbsenceImports { list }));
+    schedule.imports = (!list.is_empty()).then(|| Prehashed::new(AbsenceImports { list }));
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ledger::model::AddedField;
 
     fn absence(first: u16, last: u16) -> Closure {
         let first = Day(first);
         let last = Day(last);
-        let practitioner = AddedField(Some(1));
+        let practitioner = Some(1);
         Closure { first, last, from_minute: 0, until_minute: 0, practitioner }
     }
 

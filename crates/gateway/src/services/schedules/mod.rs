@@ -19,8 +19,8 @@ use calendar::schedule::{
 use calendar::{LocalDate, TZ_DATA_VERSION, Zone, official_holiday_on};
 use i18n::t;
 use ledger::model::{
-    AddedField, Closure, CommitmentId, Day, ExpectedRevision, Feature, Moment, Place, RequestId,
-    Revision, Schedule, ServiceId, ServiceKind, Shift, SlotId, Text, Timetable,
+    Closure, CommitmentId, Day, ExpectedRevision, Feature, Moment, Place, RequestId, Revision,
+    Schedule, ServiceId, ServiceKind, Shift, SlotId, Text, Timetable,
 };
 use ledger::operations::PutSchedule;
 use ledger::{Operation, Rejection, View};
@@ -168,7 +168,7 @@ pub(super) async fn import_absences(
 
 /// Returns whether a closure applies to a shift's practitioner.
 fn applies_to(closure: &Closure, shift: &Shift) -> bool {
-    closure.practitioner.0.is_none() || closure.practitioner == shift.practitioner
+    closure.practitioner.is_none() || closure.practitioner == shift.practitioner
 }
 
 /// Recomputes the future slots from the unchanged schedule.
@@ -214,7 +214,7 @@ pub(super) async fn facility_schedules(
 /// Rejects a video link or telephone number on an outpatient service, where it would never be
 /// shown.
 fn check_contact(schedule: &Schedule, kind: ServiceKind) -> Result<(), FieldError> {
-    let (Some(contact), ServiceKind::Outpatient(_)) = (&schedule.contact.0, kind) else {
+    let (Some(contact), ServiceKind::Outpatient(_)) = (&schedule.contact, kind) else {
         return Ok(());
     };
     let field = if contact.link.is_empty() { "telephone" } else { "video_link" };
@@ -249,7 +249,7 @@ async fn apply_schedule_change(
     let today = zone.to_local(now).date.day_number();
     let request = request::parse_uuid("request_id", input.request_id()).map(RequestId::Unique);
     let is_retry = request.is_ok_and(|request| view.cached_outcome(&request).is_some());
-    let existing = service.timetable.0.as_ref();
+    let existing = service.timetable.as_ref();
     // The operation carries this version, so the ledger rejects any later change.
     let version = existing.map(|existing| existing.version);
     if !is_retry && options.expected.is_some_and(|it| it.conflicts(version, view.revision())) {
@@ -354,15 +354,15 @@ fn put_schedule(
     now: Moment,
 ) -> Option<PutSchedule> {
     let service = view.service(id)?;
-    let existing = service.timetable.0.as_ref();
+    let existing = service.timetable.as_ref();
     let calendar = Calendar { zone, holidays: view.holidays_at(service.facility) };
     let open = existing.map_or(Moment::ZERO, |existing| existing.horizon.until);
     let version = existing.map_or(Revision::ZERO, |existing| existing.version);
     let is_staffed = view.level().supports(Feature::PractitionerResources);
     let layout = SlotLayout::new(&schedule, calendar, now, open, is_staffed).ok()?;
-    let sessions = AddedField(layout.sessions(&schedule, calendar, now).ok()?);
+    let sessions = layout.sessions(&schedule, calendar, now).ok()?;
     let SlotLayout { horizon, shapes, practitioners } = layout;
-    let staffed = AddedField(practitioners.as_ref().map(|_| true));
+    let staffed = practitioners.as_ref().map(|_| true);
     let zone = Text::new(zone.name()).ok()?;
     let zone_data = Text::new(TZ_DATA_VERSION).ok()?;
     let timetable = Arc::new(Timetable { schedule, zone, zone_data, horizon, version, staffed });
@@ -371,7 +371,7 @@ fn put_schedule(
         timetable,
         shapes,
         sessions,
-        practitioners: AddedField(practitioners),
+        practitioners,
         allow_stranding: true,
     })
 }
@@ -398,7 +398,7 @@ pub(super) fn shifted_appointments(
     zone: Zone,
     now: Moment,
 ) -> BTreeMap<CommitmentId, Moment> {
-    let existing = before.service(id).and_then(|service| service.timetable.0.as_ref());
+    let existing = before.service(id).and_then(|service| service.timetable.as_ref());
     let live = view.service(id).into_iter().flat_map(|service| view.live_commitments_of(service));
     let shifted_appointments = live.filter_map(|id| {
         let start = view.slot_start_of(view.commitment(id)?.place);
@@ -442,13 +442,13 @@ fn affected_bookings(
 fn lacks_practitioners(view: &View, existing: &Timetable) -> bool {
     let mut shifts = existing.schedule.shifts.iter().chain(&existing.schedule.extras);
     view.level().supports(Feature::PractitionerResources)
-        && existing.staffed.0.is_none()
-        && shifts.any(|shift| shift.practitioner.0.is_some())
+        && existing.staffed.is_none()
+        && shifts.any(|shift| shift.practitioner.is_some())
 }
 
 fn schedule_message(view: &View, id: ServiceId, now: Moment) -> Option<v1::Schedule> {
     let service = view.service(id)?;
-    let existing = service.timetable.0.as_ref()?;
+    let existing = service.timetable.as_ref()?;
     let zone = service_zone(view, service).ok()?;
     // Find the last day that is open for booking. The booking horizon ends at the midnight after
     // that day, or near it if the time zone has changed, so twelve hours earlier is certain to fall
@@ -471,8 +471,8 @@ fn schedule_message(view: &View, id: ServiceId, now: Moment) -> Option<v1::Sched
             source: items.legal_citation(),
         })
     });
-    let attendance = service.attendance.0.unwrap_or_default();
-    let overbooking_max = existing.schedule.overbooking.0;
+    let attendance = service.attendance.unwrap_or_default();
+    let overbooking_max = existing.schedule.overbooking;
     Some(v1::Schedule {
         service: names::service_name(view, id),
         open_date: last.to_string(),

@@ -7,9 +7,7 @@ use crate::state::GatewayState;
 use api::convert::{coordination, request, service};
 use api::v1::get_alert_response::State;
 use api::{FieldError, Problem, time, v1};
-use ledger::model::{
-    AddedField, Author, BookedBed, CallerContext, Referral, ReferralId, Role, Stage,
-};
+use ledger::model::{Author, BookedBed, CallerContext, Referral, ReferralId, Role, Stage};
 use ledger::operations::AcknowledgeReferral;
 use ledger::{Command, Operation, Outcome, Rejection, View};
 use replica::Consistency;
@@ -40,7 +38,7 @@ impl<'a> Alert<'a> {
             _ if !self.awaited.is_empty() => State::Pending,
             Stage::Arrived | Stage::Admitted if is_this_ward => State::Arrived,
             stage if !is_this_ward || !stage.is_on_the_way() => State::NotComing,
-            _ if self.referral.acknowledgement.0.is_some() => State::Acknowledged,
+            _ if self.referral.acknowledgement.is_some() => State::Acknowledged,
             _ => State::NotEmergency,
         }
     }
@@ -68,7 +66,7 @@ pub(super) async fn get(
     let shown = most_urgent.unwrap_or(alert.referral);
     Ok(v1::GetAlertResponse {
         urgency: shown.urgency().map_or(0, |triage| triage as i32),
-        pathway: shown.need.pathway.0.map_or(0, |pathway| pathway as i32),
+        pathway: shown.need.pathway.map_or(0, |pathway| pathway as i32),
         pathway_assumed: shown.need.has_assumed_pathway(),
         ward_kind: view.service(alert.bed.ward).map(|it| service::kind_message(it.profile.kind)),
         origin: shown.managing_facility().and_then(|id| coordination::facility_contact(&view, id)),
@@ -103,7 +101,7 @@ pub(super) async fn acknowledge(
 
     // An acknowledgement is idempotent, so the commands need no request ID.
     let ward = alert.bed.ward;
-    let facility = AddedField(view.service(ward).map(|service| service.facility));
+    let facility = view.service(ward).map(|service| service.facility);
     let commands = alert.awaited.iter().map(|&(referral, _)| {
         let urgency = Some(seen);
         let operation = AcknowledgeReferral { referral, ward, urgency, by_telephone: false };

@@ -108,7 +108,7 @@ pub(super) async fn get_transfer(
         .filter(|former| Some(&former.name) != destination.as_ref().map(|it| &it.name));
     Ok(v1::GetTransferResponse {
         urgency: referral.urgency().map_or(0, |triage| triage as i32),
-        pathway: referral.need.pathway.0.map_or(0, |pathway| pathway as i32),
+        pathway: referral.need.pathway.map_or(0, |pathway| pathway as i32),
         crew: Some(coordination::crew_message(referral, crew)),
         booking: bed.map_or_else(String::new, |bed| names::booking_name(bed.booking)),
         destination,

@@ -4,8 +4,7 @@ use super::StreamClient;
 use api::convert::{agenda, booking, capacity};
 use api::{FieldError, InputError, Problem, names, v1};
 use ledger::model::{
-    AddedField, AgendaId, CallerContext, CommitmentId, FacilityId, Feature, Moment, RequestId,
-    ServiceId,
+    AgendaId, CallerContext, CommitmentId, FacilityId, Feature, Moment, RequestId, ServiceId,
 };
 use ledger::operations::{
     Arrive, Discharge, Dispute, Fulfil, Heartbeat, NoShow, PublishAgenda, WithdrawAgenda,
@@ -44,7 +43,7 @@ impl StreamClient {
         // supports that.
         let facility =
             if view.level().supports(Feature::OwnershipChecks) { self.facility } else { None };
-        let caller = CallerContext { facility: AddedField(facility), ..CallerContext::NONE };
+        let caller = CallerContext { facility, ..CallerContext::NONE };
         let Self { author, policy, .. } = *self;
         Ok(Command { request, not_after, author, caller, policy, operation })
     }

@@ -14,9 +14,9 @@ use bytes::Bytes;
 use gateway::{MessageSweeps, Settings};
 use input::values::parse_quiet_hours;
 use ledger::model::{
-    AddedField, AgendaId, AgendaShape, Author, Channel, Clave, CommitmentId, ConsentId, Day,
-    FacilityId, LineId, Medicine, MedicineId, Moment, PersonId, PersonStatus, Place, Purposes,
-    Representation, RepresentationKind, Role, Scope, ServiceId, SlotId, Text,
+    AgendaId, AgendaShape, Author, Channel, Clave, CommitmentId, ConsentId, Day, FacilityId,
+    LineId, Medicine, MedicineId, Moment, PersonId, PersonStatus, Place, Purposes, Representation,
+    RepresentationKind, Role, Scope, ServiceId, SlotId, Text,
 };
 use ledger::operations::{
     EnterLine, GrantConsent, Hold, HoldOrBook, PublishAgenda, PutMedicines, RegisterPerson,
@@ -171,7 +171,7 @@ impl Clinic {
     pub async fn apply_as(&self, person: PersonId, operation: Operation) -> Done {
         let mut command = Command::without_request_id(operation);
         command.author = Some(CITIZEN);
-        command.caller.person.0 = Some(person);
+        command.caller.person = Some(person);
         self.commit(command).await
     }
 
@@ -198,13 +198,8 @@ impl Clinic {
             from: Moment::ZERO,
             until: in_days(60),
         };
-        let grant = GrantConsent {
-            person,
-            scope,
-            channel: Channel::App,
-            witness: None,
-            evidence: AddedField(None),
-        };
+        let grant =
+            GrantConsent { person, scope, channel: Channel::App, witness: None, evidence: None };
         match self.apply_as(person, Operation::GrantConsent(grant)).await {
             Done::Consent(consent) => consent,
             other => panic!("{other:?}"),
@@ -214,7 +209,7 @@ impl Clinic {
     pub async fn represent(&self, person: PersonId, representative: PersonId) {
         let until = Day::from_moment(in_days(60));
         let kind = RepresentationKind::Guardian;
-        let witnesses = AddedField(None);
+        let witnesses = None;
         let entry = Representation { person, representative, kind, until, witnesses };
         self.apply(Operation::Represent(entry)).await;
     }

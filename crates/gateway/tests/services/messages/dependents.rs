@@ -13,8 +13,7 @@ use api::v1::medicine_service_client::MedicineServiceClient;
 use futures::StreamExt;
 use ledger::Operation;
 use ledger::model::{
-    AddedField, Channel, CommitmentId, ConsentId, Disposition, Ending, FacilityId, LineId, Moment,
-    PersonId,
+    Channel, CommitmentId, ConsentId, Disposition, Ending, FacilityId, LineId, Moment, PersonId,
 };
 use ledger::operations::{
     AnswerLink, Cancel, CancelLine, CloseFacility, CloseService, Correct, Dispense,
@@ -142,8 +141,8 @@ impl Patient {
             commitment: self.commitment,
             candidates,
             arrival_seconds: 0,
-            routes: AddedField(None),
-            options: AddedField(None),
+            routes: None,
+            options: None,
         };
         self.commitment = clinic.grant(Operation::Transfer(transfer)).await;
     }
@@ -175,7 +174,7 @@ impl Patient {
         for _ in 0..600 {
             if let Some(commitment) = offer() {
                 self.wait_for(clinic, "A slot is available").await;
-                let answer = AnswerLink { commitment, confirms, reply: AddedField(None) };
+                let answer = AnswerLink { commitment, confirms, reply: None };
                 clinic.apply_as(person, Operation::AnswerLink(answer)).await;
                 return;
             }

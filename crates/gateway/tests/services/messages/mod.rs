@@ -20,7 +20,7 @@ use api::v1::medicine_service_client::MedicineServiceClient;
 use clinic::{CLINIC, Clinic, NEW_PHONE, PHONE, messenger, slot};
 use ledger::Operation;
 use ledger::limits::{CORRECTION_WINDOW_SECONDS, WAITING_HOLD_SECONDS};
-use ledger::model::{AddedField, AgendaId, Ending, Moment, PersonId};
+use ledger::model::{AgendaId, Ending, Moment, PersonId};
 use ledger::operations::{
     BlockSlots, Cancel, CancelLine, Correct, JoinWaiting, RecordCall, RecordDeath, Transfer,
 };
@@ -124,8 +124,8 @@ async fn notice_of_a_move_names_the_old_time() {
         commitment,
         candidates: vec![slot(3)],
         arrival_seconds: 0,
-        routes: AddedField(None),
-        options: AddedField(None),
+        routes: None,
+        options: None,
     };
     clinic.apply(Operation::Transfer(transfer)).await;
     clinic.take_sms(PHONE, "It is no longer on 2027-02-12 at 09:00").await;
@@ -140,8 +140,8 @@ async fn notice_of_a_move_does_not_count_for_a_later_closure() {
         commitment,
         candidates: vec![slot(5)],
         arrival_seconds: 0,
-        routes: AddedField(None),
-        options: AddedField(None),
+        routes: None,
+        options: None,
     };
     clinic.apply(Operation::Transfer(transfer)).await;
     let is_change_delivered = async || {

@@ -5,13 +5,13 @@ use super::dependents::call_list;
 use super::{clinic_with_patient, close_slot};
 use api::v1;
 use ledger::Operation;
-use ledger::model::{AddedField, CommitmentId, FacilityId, PersonId, VisitFlags, VisitOptions};
+use ledger::model::{CommitmentId, FacilityId, PersonId, VisitFlags, VisitOptions};
 use ledger::operations::{CancelImported, Hold, HoldOrBook, SetVisitMessages, Transfer};
 use std::sync::Arc;
 
 async fn book(clinic: &Clinic, patient: PersonId, flags: VisitFlags) -> CommitmentId {
     let hold = Hold {
-        visit: AddedField(Some(Arc::new(VisitOptions { flags, ..VisitOptions::default() }))),
+        visit: Some(Arc::new(VisitOptions { flags, ..VisitOptions::default() })),
         ..Hold::with_defaults(vec![slot(1)], HoldOrBook::Book, Some(patient))
     };
     clinic.grant(Operation::Hold(hold)).await
@@ -62,8 +62,8 @@ async fn moved_silent_visit_needs_a_call_without_any_channel() {
         commitment: book(&clinic, patient, flags).await,
         candidates: vec![slot(2)],
         arrival_seconds: 0,
-        routes: AddedField(None),
-        options: AddedField(None),
+        routes: None,
+        options: None,
     };
 
     clinic.apply(Operation::Transfer(transfer)).await;

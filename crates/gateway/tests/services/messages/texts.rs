@@ -5,7 +5,7 @@ use super::clinic_with_patient;
 use super::dependents::call_list;
 use crate::world::{clock, hospital};
 use api::v1;
-use ledger::model::{AddedField, AgendaShape, CommitmentId, Ending, Moment, PersonId};
+use ledger::model::{AgendaShape, CommitmentId, Ending, Moment, PersonId};
 use ledger::operations::{BookSeries, Cancel, CancelSeries, Correct, PublishAgenda};
 use ledger::{Done, Operation};
 
@@ -28,7 +28,7 @@ async fn book_series(clinic: &Clinic, person: PersonId) -> CommitmentId {
         starts: (0..6).map(|day| start.plus_seconds(day * 86_400)).collect(),
         best_effort: false,
         options: Default::default(),
-        practitioner: AddedField(None),
+        practitioner: None,
     };
     let Done::Series { first, .. } = clinic.apply(Operation::BookSeries(series)).await else {
         panic!("no series was booked")

@@ -206,7 +206,7 @@ async fn leader_releases_slots_for_days_that_are_due() {
     let view = replica.view();
     let service = api::names::service(&view, "", ROOM).expect("the service exists");
     let timetable_before =
-        view.service(service).and_then(|item| item.timetable.0.as_deref()).expect("hours");
+        view.service(service).and_then(|item| item.timetable.as_deref()).expect("hours");
     let mut late = timetable_before.clone();
     late.schedule.shifts[0].last.0 += 20;
     let calendar = Zone::MEXICO_CITY.into();

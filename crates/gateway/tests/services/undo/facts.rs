@@ -50,7 +50,7 @@ impl Facts {
         let services = view.services_from(ServiceId(0)).map(|(_, it)| Service {
             is_open: it.status == ServiceStatus::Open,
             beds: it.ward.as_ref().map(|ward| ward.registered),
-            hours: it.timetable.0.as_ref().map(|timetable| timetable.schedule.hours()),
+            hours: it.timetable.as_ref().map(|timetable| timetable.schedule.hours()),
         });
         let slots = view.agendas_from(0.into()).flat_map(|(_, agenda)| {
             let open = agenda.slot_range().filter(|index| !agenda.blocked.contains(index));
@@ -89,7 +89,7 @@ impl Facts {
         let mut add = |kind, count: usize| *all.entry(kind).or_insert(0) += count as u64;
 
         let [old_disabled, new_disabled] =
-            [self, new].map(|it| it.policy.pathways.0.as_ref().map_or(0, |it| it.disabled().len()));
+            [self, new].map(|it| it.policy.pathways.as_ref().map_or(0, |it| it.disabled().len()));
         add(Kind::PathwaysRemoved, new_disabled.saturating_sub(old_disabled));
         let [old_active, new_active] = [self, new]
             .map(|it| it.coverages.values().filter(|it| **it == Coverage::Active).count());

@@ -126,7 +126,7 @@ impl Operator {
 
     pub async fn recompute_all(&self) {
         let view = self.view();
-        for (id, _) in view.services_from(ServiceId(0)).filter(|it| it.1.timetable.0.is_some()) {
+        for (id, _) in view.services_from(ServiceId(0)).filter(|it| it.1.timetable.is_some()) {
             let request = v1::RecomputeScheduleRequest {
                 service: api::names::service_name(&view, id),
                 strand: true,

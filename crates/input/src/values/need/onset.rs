@@ -90,7 +90,7 @@ pub fn read_onset(reason: &str, rule: &PathwayRule) -> Option<Onset> {
         Some((time, event_of(&phrases, index, end, rule)))
     });
 
-    let counts_from_symptom = rule.onset_limit_seconds.0.is_some();
+    let counts_from_symptom = rule.onset_limit_seconds.is_some();
     let relevant = times.filter_map(|(time, event)| {
         let is_too_late = match time {
             Onset::Ago(seconds) => rule.pathway.is_too_late_for_fallback(seconds.into()),
@@ -214,7 +214,7 @@ fn event_of(phrases: &[Phrase<'_>], start: usize, end: usize, rule: &PathwayRule
 mod tests {
     use super::*;
     use crate::values::need::{Hints, ParsedNeed};
-    use ledger::model::{AddedField, CapabilitySet, Pathway};
+    use ledger::model::{CapabilitySet, Pathway};
 
     /// Reads the onset for the suggested pathway. Only a stroke counts from the first symptom.
     fn read(text: &str) -> Option<Onset> {
@@ -227,8 +227,8 @@ mod tests {
             limit_seconds: 7_200,
             fallback: CapabilitySet::default(),
             is_approved: false,
-            onset_limit_seconds: AddedField((pathway == Pathway::Stroke).then_some(16_200)),
-            door_seconds: AddedField(None),
+            onset_limit_seconds: (pathway == Pathway::Stroke).then_some(16_200),
+            door_seconds: None,
         };
         read_onset(&reason, &rule)
     }

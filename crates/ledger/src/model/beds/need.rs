@@ -1,6 +1,5 @@
 //! The care that a patient needs, without their identity.
 
-use crate::model::added_field::AddedField;
 use crate::model::beds::patient::{AgeClass, Patient, PatientTraits, Pregnancy};
 use crate::model::catalogue::capability::CapabilitySet;
 use crate::model::catalogue::facility::{Level, Position};
@@ -24,18 +23,18 @@ pub struct Need {
     /// The patient's sex, for single-sex services.
     pub sex: Sex,
     /// The capabilities that a bed's facility must have; unset for none.
-    #[level(Diversion)]
-    pub capabilities: AddedField<CapabilitySet>,
+    #[added(Diversion)]
+    pub capabilities: Option<CapabilitySet>,
     /// The emergency pathway.
-    #[level(Pathways)]
-    pub pathway: AddedField<Pathway>,
+    #[added(Pathways)]
+    pub pathway: Option<Pathway>,
     /// The first symptom or the diagnosis, from which the pathway's time limit runs. If unset, it
     /// runs from the request.
-    #[level(PathwayOnset)]
-    pub onset: AddedField<Moment>,
+    #[added(PathwayOnset)]
+    pub onset: Option<Moment>,
     /// For a bed, what else is known of the patient; unset for nothing.
-    #[level(WardTable)]
-    pub traits: AddedField<PatientTraits>,
+    #[added(WardTable)]
+    pub traits: Option<PatientTraits>,
 }
 
 /// The kind of place that a patient needs (a bed or an appointment slot), with its requirements.
@@ -101,13 +100,13 @@ impl Need {
     #[inline]
     #[must_use]
     pub fn required(&self) -> CapabilitySet {
-        self.capabilities.0.unwrap_or_default()
+        self.capabilities.unwrap_or_default()
     }
 
     /// Returns the patient's traits, which are all unset if the need states none.
     #[must_use]
     pub fn traits(&self) -> PatientTraits {
-        self.traits.0.unwrap_or_default()
+        self.traits.unwrap_or_default()
     }
 
     /// Returns this need with these traits, less an age class that its kind of bed implies.
@@ -118,25 +117,25 @@ impl Need {
         }
 
         let is_stated = traits != PatientTraits::default();
-        Self { traits: AddedField(is_stated.then_some(traits)), ..self }
+        Self { traits: is_stated.then_some(traits), ..self }
     }
 
     /// Returns this need with another answer about its pathway.
     #[must_use]
     pub fn with_pathway_answer(self, answer: Option<PathwayAnswer>) -> Self {
-        self.with_traits(PatientTraits { pathway_answer: AddedField(answer), ..self.traits() })
+        self.with_traits(PatientTraits { pathway_answer: answer, ..self.traits() })
     }
 
     /// Returns what became of a suggested pathway that staff did not choose.
     #[must_use]
     pub fn pathway_answer(&self) -> Option<PathwayAnswer> {
-        self.traits().pathway_answer.0
+        self.traits().pathway_answer
     }
 
     /// Whether the need has a pathway that no staff member has confirmed.
     #[must_use]
     pub fn has_assumed_pathway(&self) -> bool {
-        self.pathway.0.is_some() && self.pathway_answer() == Some(PathwayAnswer::Assumed)
+        self.pathway.is_some() && self.pathway_answer() == Some(PathwayAnswer::Assumed)
     }
 
     /// Returns this need after staff have said that no pathway applies.
@@ -144,16 +143,16 @@ impl Need {
     pub fn with_pathway_declined(self) -> Self {
         let traits = PatientTraits {
             preferred: CapabilitySet::default(),
-            pathway_answer: AddedField(Some(PathwayAnswer::Declined)),
+            pathway_answer: Some(PathwayAnswer::Declined),
             ..self.traits()
         };
-        Self { pathway: AddedField(None), onset: AddedField(None), ..self }.with_traits(traits)
+        Self { pathway: None, onset: None, ..self }.with_traits(traits)
     }
 
     /// Whether the need lacks the time that decides its pathway's treatment.
     #[must_use]
     pub fn lacks_onset(&self) -> bool {
-        self.onset.0.is_none() && self.pathway.0.is_some_and(Pathway::depends_on_onset)
+        self.onset.is_none() && self.pathway.is_some_and(Pathway::depends_on_onset)
     }
 
     /// Describes the patient, if the need is for a bed.
@@ -163,7 +162,7 @@ impl Need {
         let traits = self.traits();
 
         let is_obstetric = area == BedArea::Labour
-            || self.pathway.0 == Some(Pathway::Obstetric)
+            || self.pathway == Some(Pathway::Obstetric)
             || traits.is_pregnant && area.has_cots();
         let pregnancy = match (is_obstetric, traits.is_pregnant) {
             (true, _) => Pregnancy::Obstetric,
@@ -190,18 +189,13 @@ impl Need {
     /// Returns this need without its capabilities and pathway.
     #[must_use]
     pub const fn without_capabilities(self) -> Self {
-        Self {
-            capabilities: AddedField(None),
-            pathway: AddedField(None),
-            onset: AddedField(None),
-            ..self
-        }
+        Self { capabilities: None, pathway: None, onset: None, ..self }
     }
 
     /// Returns this need with a treatment's capabilities, if any, in place of its pathway.
     #[must_use]
     pub fn for_treatment(mut self, treatment: Option<Treatment>) -> Self {
-        self.pathway = AddedField(None);
+        self.pathway = None;
         if let Some(treatment) = treatment {
             self.require(treatment.capabilities);
         }
@@ -210,7 +204,7 @@ impl Need {
 
     fn require(&mut self, capabilities: CapabilitySet) {
         if !capabilities.is_empty() {
-            self.capabilities.0 = Some(self.required().union(capabilities));
+            self.capabilities = Some(self.required().union(capabilities));
         }
     }
 
@@ -262,7 +256,7 @@ impl Need {
             }
             _ => *earlier,
         };
-        let pathway_answer = match (self.pathway.0, earlier.pathway.0) {
+        let pathway_answer = match (self.pathway, earlier.pathway) {
             (Some(_), _) => self.pathway_answer(),
             (None, Some(_)) => earlier.pathway_answer(),
             (None, None) => self.pathway_answer().or(earlier.pathway_answer()),
@@ -286,7 +280,7 @@ impl Need {
             }
         }
         self.require(earlier.required());
-        self.pathway = self.pathway.or(&earlier.pathway);
+        self.pathway = self.pathway.or(earlier.pathway);
         if earlier.level as u8 > self.level as u8 {
             self.level = earlier.level;
         }
@@ -303,7 +297,7 @@ impl Need {
             age: traits.age.or(known.age.filter(is_same_group)),
             is_pregnant: traits.is_pregnant || known.is_pregnant,
             preferred: traits.preferred.union(known.preferred),
-            pathway_answer: AddedField(pathway_answer),
+            pathway_answer,
         };
         self.with_traits(traits).with_onset_of(earlier)
     }
@@ -312,7 +306,7 @@ impl Need {
     #[must_use]
     pub fn with_onset_of(mut self, earlier: &Self) -> Self {
         if self.pathway == earlier.pathway {
-            self.onset = self.onset.or(&earlier.onset);
+            self.onset = self.onset.or(earlier.onset);
         }
         self
     }
@@ -363,10 +357,10 @@ mod tests {
             near: None,
             level: Level::NotApplicable,
             sex: Sex::Female,
-            capabilities: AddedField(None),
-            pathway: AddedField(None),
-            onset: AddedField(None),
-            traits: AddedField(None),
+            capabilities: None,
+            pathway: None,
+            onset: None,
+            traits: None,
         };
         let rows = [
             (bed(Any, false, false), need(Intensive, Adult, false, false), true),

@@ -1,6 +1,5 @@
 //! What decides which wards can receive a patient.
 
-use crate::model::added_field::AddedField;
 use crate::model::catalogue::capability::CapabilitySet;
 use crate::model::catalogue::facility::Level;
 use crate::model::catalogue::service::{AgeGroup, BedArea};
@@ -55,8 +54,8 @@ pub struct PatientTraits {
     /// Further capabilities that a pathway's preferred treatment should have.
     pub preferred: CapabilitySet,
     /// Unset if staff chose the pathway, or if none was suggested.
-    #[level(PathwayAnswers)]
-    pub pathway_answer: AddedField<PathwayAnswer>,
+    #[added(PathwayAnswers)]
+    pub pathway_answer: Option<PathwayAnswer>,
 }
 
 /// A patient who needs a bed, as the table of wards sees them.

@@ -6,7 +6,6 @@
 //! report does not include*.
 
 use crate::collections::derived::Derived;
-use crate::model::added_field::AddedField;
 use crate::model::beds::board::Board;
 use crate::model::commitment::{Commitment, Status};
 use crate::model::ids::CommitmentId;
@@ -99,7 +98,8 @@ pub struct WardReport {
     /// Set only for a manual bed count, which does not say which commitments it includes. It holds
     /// the `accounted_through` of the last regular report, which is the lowest value that the next
     /// regular report may have.
-    pub reported_through: AddedField<u64>,
+    #[added]
+    pub reported_through: Option<u64>,
 }
 
 impl WardReport {
@@ -114,13 +114,13 @@ impl WardReport {
 
     /// Whether this is a manual count.
     pub(crate) const fn is_manual(&self) -> bool {
-        self.reported_through.0.is_some()
+        self.reported_through.is_some()
     }
 
     /// Returns the lowest `accounted_through` that the next report may have.
     #[must_use]
     pub fn min_accounted_through(&self) -> u64 {
-        self.reported_through.0.unwrap_or(self.accounted_through)
+        self.reported_through.unwrap_or(self.accounted_through)
     }
 
     /// Whether the report includes the commitment with this number.
@@ -158,7 +158,8 @@ pub struct Ward {
     pub last_heard: Moment,
     /// The time at which the beds were last counted. If the report gave no such time, the time at
     /// which the report arrived.
-    pub counted: AddedField<Moment>,
+    #[added]
+    pub counted: Option<Moment>,
     /// The number of beds whose commitments ended after the latest report and that the ward has
     /// acknowledged as free again.
     pub returned: u32,
@@ -170,15 +171,20 @@ pub struct Ward {
     /// The value of `last_number` when a fresh report last showed spare capacity. Spare capacity
     /// proves that every commitment up to this number has a bed, even those that were granted while
     /// the ward was full.
-    pub placed_through: AddedField<u64>,
+    #[added]
+    pub placed_through: Option<u64>,
     /// The number of patients whose recorded arrival contradicts the latest report; unset if zero.
-    pub contradicted: AddedField<u32>,
+    #[added]
+    pub contradicted: Option<u32>,
     /// The beds one by one, if the ward reports them.
-    pub board: AddedField<Prehashed<Board>>,
+    #[added]
+    pub board: Option<Prehashed<Board>>,
     /// The number of beds that the facility's staff have set.
-    pub stated: AddedField<StatedBeds>,
+    #[added]
+    pub stated: Option<StatedBeds>,
     /// The latest count time that was ahead of the cluster's clock, and so is capped in `counted`.
-    pub dated_ahead: AddedField<Moment>,
+    #[added]
+    pub dated_ahead: Option<Moment>,
     /// The live commitments, keyed by their number in this ward.
     pub live: Derived<Arc<BTreeMap<u64, CommitmentId>>>,
     /// The number of live commitments that the report does not include.
@@ -219,24 +225,24 @@ impl Ward {
     /// Invalidates the latest report, and removes its board.
     pub(crate) fn invalidate_report(&mut self) {
         self.last_heard = Moment::ZERO;
-        self.board = AddedField(None);
+        self.board = None;
     }
 
     /// Returns the time of the last known bed count.
     #[must_use]
     pub fn last_counted(&self) -> Moment {
-        self.counted.0.unwrap_or(self.last_heard)
+        self.counted.unwrap_or(self.last_heard)
     }
 
     /// Returns the time that a new count must reach: that of the last count, by its own clock.
     pub(crate) fn last_count_dated(&self) -> Moment {
-        self.dated_ahead.0.map_or(self.last_counted(), |ahead| ahead.max(self.last_counted()))
+        self.dated_ahead.map_or(self.last_counted(), |ahead| ahead.max(self.last_counted()))
     }
 
     /// Remembers the time that an accepted count stated, for as long as it is later than `counted`.
     pub(crate) fn note_stated_time(&mut self, stated: Option<Moment>) {
-        let latest = self.dated_ahead.0.max(stated);
-        self.dated_ahead = AddedField(latest.filter(|time| *time > self.last_counted()));
+        let latest = self.dated_ahead.max(stated);
+        self.dated_ahead = latest.filter(|time| *time > self.last_counted());
     }
 
     /// Returns the number of free beds, before the commitments that the report does not include are
@@ -278,7 +284,7 @@ impl Ward {
     /// Returns the number of beds that staff have set, if it awaits an operator's confirmation.
     #[must_use]
     pub fn requested_beds(&self) -> Option<u32> {
-        self.stated.0.map(|stated| stated.beds).filter(|beds| *beds != self.confirmed_beds())
+        self.stated.map(|stated| stated.beds).filter(|beds| *beds != self.confirmed_beds())
     }
 
     /// Returns the confirmed number of beds, or 0.
@@ -291,7 +297,7 @@ impl Ward {
 
     /// Returns the number of beds that an operator last confirmed, or 0.
     pub(crate) fn approved_beds(&self) -> u32 {
-        self.stated.0.map_or(self.confirmed_beds(), |stated| stated.approved)
+        self.stated.map_or(self.confirmed_beds(), |stated| stated.approved)
     }
 
     /// Records the staff's number of beds, which takes effect only if it is plausible.
@@ -302,12 +308,12 @@ impl Ward {
         } else if self.confirmed_beds() == 0 {
             self.registered = Registered::Proposed(beds);
         }
-        self.stated = AddedField(Some(StatedBeds { beds, approved }));
+        self.stated = Some(StatedBeds { beds, approved });
     }
 
     /// Sets the number of beds confirmed by an operator.
     pub(crate) fn confirm_capacity(&mut self, beds: u32) {
-        self.stated = AddedField(None);
+        self.stated = None;
         self.registered = Registered::Confirmed(beds);
         self.claim = self.claim.filter(|claim| claim.beds > beds);
     }

@@ -3,8 +3,8 @@
 
 use crate::model::numbered::numbered;
 use crate::model::{
-    AddedField, Audience, Author, DocumentRequestId, Encrypted, FacilityId, Fingerprint, Moment,
-    Notice, PersonId, ReferralId,
+    Audience, Author, DocumentRequestId, Encrypted, FacilityId, Fingerprint, Moment, Notice,
+    PersonId, ReferralId,
 };
 
 /// What a file is attached to.
@@ -79,7 +79,8 @@ pub struct Attachment {
     /// The user who uploaded it.
     pub uploader: Option<Author>,
     /// The message about its release or, once the file is gone, about its withdrawal.
-    pub notice: AddedField<ResultNotice>,
+    #[added]
+    pub notice: Option<ResultNotice>,
 }
 
 /// The latest message to a patient about a result.

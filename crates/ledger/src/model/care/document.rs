@@ -1,6 +1,5 @@
 //! Pointers to the documents that facilities keep, and requests for those documents.
 
-use crate::model::AddedField;
 use crate::model::consent::basis::Purpose;
 use crate::model::day::Day;
 use crate::model::ids::{DocumentId, FacilityId, StudyId};
@@ -100,7 +99,8 @@ pub struct DocumentRequest {
     /// The document, sealed to the reader.
     pub envelope: Option<Arc<Envelope>>,
     /// For a study's result, what must outlast its envelopes.
-    pub history: AddedField<ResultHistory>,
+    #[added]
+    pub history: Option<ResultHistory>,
 }
 
 /// What became of the earlier versions of a study's result.
@@ -131,13 +131,13 @@ impl DocumentRequest {
     /// Returns its history, which is empty for a document of the index.
     #[must_use]
     pub fn history(&self) -> ResultHistory {
-        self.history.0.clone().unwrap_or_default()
+        self.history.clone().unwrap_or_default()
     }
 
     /// Returns the facilities that may have kept a copy when the consultation moved.
     #[must_use]
     pub fn former_readers(&self) -> &[FormerReader] {
-        self.history.0.as_ref().map_or(&[][..], |history| history.former_readers.as_slice())
+        self.history.as_ref().map_or(&[][..], |history| history.former_readers.as_slice())
     }
 
     /// Iterates over the former readers whose copy is older than the custodian's last answer. The

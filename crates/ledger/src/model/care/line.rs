@@ -1,7 +1,6 @@
 //! Prescription lines that a patient is owed.
 
 use crate::limits::{FOLIO_BYTES_MAX, LINE_RETENTION_SECONDS};
-use crate::model::added_field::AddedField;
 use crate::model::catalogue::facility::Position;
 use crate::model::consent::basis::Basis;
 use crate::model::ids::{FacilityId, MedicineId};
@@ -47,9 +46,11 @@ pub struct PrescriptionLine {
     /// The number of messages that were queued, which identifies the latest.
     pub notices: u16,
     /// The recipient of the latest message.
-    pub audience: AddedField<Audience>,
+    #[added]
+    pub audience: Option<Audience>,
     /// What the call list needs to know about the latest message.
-    pub follow_up: AddedField<NoticeFollowUp>,
+    #[added]
+    pub follow_up: Option<NoticeFollowUp>,
 }
 
 impl PrescriptionLine {
@@ -91,7 +92,7 @@ impl PrescriptionLine {
     /// queued when the line was entered.
     #[must_use]
     pub fn follow_up(&self) -> NoticeFollowUp {
-        self.follow_up.0.unwrap_or_else(|| NoticeFollowUp::new(self.entered))
+        self.follow_up.unwrap_or_else(|| NoticeFollowUp::new(self.entered))
     }
 
     /// Returns the time at which its reservation lapses, it expires or it is evicted.

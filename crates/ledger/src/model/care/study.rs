@@ -2,7 +2,6 @@
 
 use super::document::DocumentKind;
 use crate::limits::REASON_BYTES_MAX;
-use crate::model::AddedField;
 use crate::model::catalogue::service::{ServiceKind, Specialty};
 use crate::model::cluster::author::Author;
 use crate::model::ids::{CommitmentId, DocumentRequestId, FacilityId, ServiceId};
@@ -72,11 +71,14 @@ pub struct Study {
     /// The time at which it is evicted, unless it still has a live booking or a result.
     pub deadline: Moment,
     /// The consultation's service, which outlasts its booking.
-    pub visit_service: AddedField<ServiceId>,
+    #[added]
+    pub visit_service: Option<ServiceId>,
     /// The time at which the study was cancelled or repeated, or was found to have no live booking.
-    pub cancelled: AddedField<Moment>,
+    #[added]
+    pub cancelled: Option<Moment>,
     /// What to examine and why.
-    pub order: AddedField<Arc<StudyOrder>>,
+    #[added]
+    pub order: Option<Arc<StudyOrder>>,
 }
 
 impl Study {

@@ -8,7 +8,6 @@ use super::on_call::{OnCall, RegulationCentre, StoredOnCall};
 use super::service::ServiceCode;
 use super::suspension::{Suspension, Suspensions};
 use crate::limits::{ADDRESS_BYTES_MAX, NAME_BYTES_MAX, TELEPHONE_BYTES_MAX, ZONE_BYTES_MAX};
-use crate::model::added_field::AddedField;
 use crate::model::ids::ServiceId;
 use crate::model::moment::Moment;
 use crate::model::numbered::numbered;
@@ -35,15 +34,15 @@ pub struct FacilityProfile {
     pub zone: Text<ZONE_BYTES_MAX>,
     /// Its switchboard number, for use during network outages. An import that omits it keeps the
     /// stored value.
-    #[level(Base)]
-    pub telephone: AddedField<Text<TELEPHONE_BYTES_MAX>>,
+    #[added(Base)]
+    pub telephone: Option<Text<TELEPHONE_BYTES_MAX>>,
     /// Its street address, printed on appointment slips. An import that omits it keeps the stored
     /// value.
-    #[level(FacilityAddresses)]
-    pub address: AddedField<Text<ADDRESS_BYTES_MAX>>,
+    #[added(FacilityAddresses)]
+    pub address: Option<Text<ADDRESS_BYTES_MAX>>,
     /// Its capabilities. An import that omits them keeps the stored ones.
-    #[level(Diversion)]
-    pub capabilities: AddedField<Arc<FacilityCapabilities>>,
+    #[added(Diversion)]
+    pub capabilities: Option<Arc<FacilityCapabilities>>,
 }
 
 impl FacilityProfile {
@@ -52,9 +51,9 @@ impl FacilityProfile {
     #[must_use]
     pub fn with_update(&self, update: &Self) -> Self {
         Self {
-            telephone: update.telephone.clone().or(&self.telephone),
-            address: update.address.clone().or(&self.address),
-            capabilities: update.capabilities.clone().or(&self.capabilities),
+            telephone: update.telephone.clone().or_else(|| self.telephone.clone()),
+            address: update.address.clone().or_else(|| self.address.clone()),
+            capabilities: update.capabilities.clone().or_else(|| self.capabilities.clone()),
             ..update.clone()
         }
     }
@@ -159,46 +158,52 @@ pub struct Facility {
     pub services: Vec<(ServiceCode, ServiceId)>,
     /// The public keys that others use to encrypt envelopes (patient identity data) for this
     /// facility.
-    pub envelope_keys: AddedField<EnvelopeKeys>,
+    #[added]
+    pub envelope_keys: Option<EnvelopeKeys>,
     /// Its suspensions; unset if it has none.
-    pub suspensions: AddedField<Arc<Suspensions>>,
+    #[added]
+    pub suspensions: Option<Arc<Suspensions>>,
     /// The number of emergencies that it can start treating per hour, if it has stated one.
-    pub emergency_rate: AddedField<u8>,
+    #[added]
+    pub emergency_rate: Option<u8>,
     /// The fields of its profile that were edited; unset if there are none.
-    pub edited: AddedField<Arc<EditedFields>>,
+    #[added]
+    pub edited: Option<Arc<EditedFields>>,
     /// Its on-call phones and ambulance entrance; unset if it never had any.
-    pub on_call: AddedField<Arc<StoredOnCall>>,
+    #[added]
+    pub on_call: Option<Arc<StoredOnCall>>,
     /// Set if it is a regulation centre.
-    pub regulation: AddedField<Arc<RegulationCentre>>,
+    #[added]
+    pub regulation: Option<Arc<RegulationCentre>>,
 }
 
 impl Facility {
     /// Returns the fields of its profile that were edited.
     #[must_use]
     pub fn edited_fields(&self) -> EditedFields {
-        self.edited.0.as_deref().copied().unwrap_or(EditedFields::NONE)
+        self.edited.as_deref().copied().unwrap_or(EditedFields::NONE)
     }
 
     /// Returns its profile after an import, in which edited fields keep their values.
     pub(crate) fn imported_profile(&self, mut update: FacilityProfile) -> FacilityProfile {
         let edited = self.edited_fields();
-        update.telephone.0.take_if(|_| edited.telephone.is_some());
-        update.address.0.take_if(|_| edited.address.is_some());
-        update.capabilities.0.take_if(|_| edited.capabilities.is_some());
+        update.telephone.take_if(|_| edited.telephone.is_some());
+        update.address.take_if(|_| edited.address.is_some());
+        update.capabilities.take_if(|_| edited.capabilities.is_some());
         self.profile.with_update(&update)
     }
 
     /// Returns its on-call phones and ambulance entrance.
     #[must_use]
     pub fn on_call(&self) -> Option<&OnCall> {
-        self.on_call.0.as_ref().map(|stored| &stored.current)
+        self.on_call.as_ref().map(|stored| &stored.current)
     }
 
     /// Returns the suspensions whose timers have not fired, oldest first.
     #[inline]
     #[must_use]
     pub fn suspensions(&self) -> &[Suspension] {
-        self.suspensions.0.as_ref().map_or(&[], |all| &all.current)
+        self.suspensions.as_ref().map_or(&[], |all| &all.current)
     }
 
     /// Iterates over the suspensions that are in force at a time.
@@ -223,14 +228,14 @@ impl Facility {
     /// Whether it has declared that it has a capability at this time.
     #[must_use]
     pub fn has_capability(&self, capability: Capability, at: Moment) -> bool {
-        let Some(all) = &self.profile.capabilities.0 else { return false };
+        let Some(all) = &self.profile.capabilities else { return false };
         all.get(capability).is_some_and(|it| !it.is_absent && all.is_within_hours(it, at))
     }
 
     /// Returns the envelope encryption keys that the facility published, oldest first.
     #[must_use]
     pub fn envelope_keys(&self) -> &[EnvelopeKey] {
-        self.envelope_keys.0.as_ref().map_or(&[], |published| &published.keys)
+        self.envelope_keys.as_ref().map_or(&[], |published| &published.keys)
     }
 
     /// Returns the facility's service with this code.

@@ -1,7 +1,7 @@
 //! The institutions of the health sector.
 
 use crate::limits::NAME_BYTES_MAX;
-use crate::model::{AddedField, Day, Revision, Text};
+use crate::model::{Day, Revision, Text};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::fmt;
@@ -46,24 +46,24 @@ pub struct Institution {
     pub name: Text<NAME_BYTES_MAX>,
     /// The institution's holidays, in addition to the statutory ones. An update that omits this
     /// field keeps the stored holidays.
-    #[level(InstitutionHolidays)]
-    pub holidays: AddedField<Arc<Holidays>>,
+    #[added(InstitutionHolidays)]
+    pub holidays: Option<Arc<Holidays>>,
     /// The revision of its last change, which the ledger sets.
-    #[level(ExpectedRevisions)]
-    pub changed: AddedField<Revision>,
+    #[added(ExpectedRevisions)]
+    pub changed: Option<Revision>,
 }
 
 impl Institution {
     /// Creates an institution that has a name and no holidays of its own.
     #[must_use]
     pub const fn with_name(name: Text<NAME_BYTES_MAX>) -> Self {
-        Self { name, holidays: AddedField(None), changed: AddedField(None) }
+        Self { name, holidays: None, changed: None }
     }
 
     /// Returns the institution's own holidays.
     #[must_use]
     pub fn holidays(&self) -> &[Holiday] {
-        self.holidays.0.as_ref().map_or(&[], |holidays| &holidays.days)
+        self.holidays.as_ref().map_or(&[], |holidays| &holidays.days)
     }
 }
 

@@ -5,7 +5,6 @@ use crate::limits::{
     PREPARATION_BYTES_MAX, SERVICE_CODE_BYTES_MAX, UNRELIABILITY_HALF_LIFE_SECONDS,
 };
 use crate::model::Revision;
-use crate::model::added_field::AddedField;
 use crate::model::beds::availability::AvailabilitySummary;
 use crate::model::beds::ward::{Registered, Ward};
 use crate::model::ids::{AgendaId, FacilityId};
@@ -93,21 +92,21 @@ impl ServiceKind {
 }
 
 /// The descriptive part of a service record. A catalogue import replaces it, and queries return it
-/// unchanged. New fields must be wrapped in [`AddedField`].
+/// unchanged. New fields must be marked `#[added]`.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
 pub struct ServiceProfile {
     /// The kind of service, which is immutable.
     pub kind: ServiceKind,
     /// How a patient prepares for an appointment. An import does not change it.
-    #[level(Preparation)]
-    pub preparation: AddedField<Text<PREPARATION_BYTES_MAX>>,
+    #[added(Preparation)]
+    pub preparation: Option<Text<PREPARATION_BYTES_MAX>>,
 }
 
 impl ServiceProfile {
     /// Creates a profile with only a kind.
     #[must_use]
     pub const fn new(kind: ServiceKind) -> Self {
-        Self { kind, preparation: AddedField(None) }
+        Self { kind, preparation: None }
     }
 
     /// Returns the profile after applying an import. The kind and any omitted fields keep their
@@ -120,7 +119,7 @@ impl ServiceProfile {
     /// Returns the preparation instructions; empty if there are none.
     #[must_use]
     pub fn preparation_text(&self) -> &str {
-        self.preparation.0.as_deref().unwrap_or("")
+        self.preparation.as_deref().unwrap_or("")
     }
 }
 
@@ -250,15 +249,15 @@ pub struct Intake {
     /// Whether the service accepts referral offers automatically, or staff answer each one.
     pub accepts: Acceptance,
     /// Whether an appointment needs a doctor's order, for which the staff who book it vouch.
-    #[level(DoctorsOrders)]
-    pub order_required: AddedField<bool>,
+    #[added(DoctorsOrders)]
+    pub order_required: Option<bool>,
 }
 
 impl Intake {
     /// Whether an appointment needs a doctor's order.
     #[must_use]
     pub const fn requires_order(self) -> bool {
-        matches!(self.order_required.0, Some(true))
+        matches!(self.order_required, Some(true))
     }
 
     /// Whether `booker` cannot book the service for lack of a doctor's order.
@@ -340,13 +339,17 @@ pub struct Service {
     /// The service's beds, reports and bed commitments; `None` for an appointment service.
     pub ward: Option<Ward>,
     /// Its schedule, if it has one.
-    pub timetable: AddedField<Arc<Timetable>>,
+    #[added]
+    pub timetable: Option<Arc<Timetable>>,
     /// Its waiting list, if not empty.
-    pub waiting: AddedField<Arc<WaitingList>>,
+    #[added]
+    pub waiting: Option<Arc<WaitingList>>,
     /// Its attendance statistics, if any were recorded.
-    pub attendance: AddedField<Attendance>,
+    #[added]
+    pub attendance: Option<Attendance>,
     /// The revision at which its admission rules last changed.
-    pub intake_changed: AddedField<Revision>,
+    #[added]
+    pub intake_changed: Option<Revision>,
     /// Its published agendas that have not ended, if it is an appointment service.
     pub agendas: Derived<Arc<BTreeSet<AgendaId>>>,
 }
@@ -362,14 +365,14 @@ impl Service {
     /// Returns the waiting-list entries, oldest first.
     #[must_use]
     pub fn waiting_entries(&self) -> &[WaitingEntry] {
-        self.waiting.0.as_ref().map_or(&[], |list| &list.entries)
+        self.waiting.as_ref().map_or(&[], |list| &list.entries)
     }
 
     /// Returns the time from which the service needs the clinic worker: at once if patients are
     /// waiting, or else when its schedule is due to be extended.
     pub(crate) fn clinic_work_due(&self) -> Option<Moment> {
-        let extension = || Some(self.timetable.0.as_ref()?.horizon.next);
-        self.waiting.0.as_ref().map(|_| Moment::ZERO).or_else(extension)
+        let extension = || Some(self.timetable.as_ref()?.horizon.next);
+        self.waiting.as_ref().map(|_| Moment::ZERO).or_else(extension)
     }
 
     /// Returns a compact summary of the service's availability.

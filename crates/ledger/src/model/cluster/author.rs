@@ -1,6 +1,5 @@
 //! The caller of a command and their role.
 
-use crate::model::added_field::AddedField;
 use crate::model::ids::FacilityId;
 use crate::model::numbered::numbered;
 use crate::model::people::person::PersonId;
@@ -35,18 +34,18 @@ impl Author {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Digestible, RequiredLevel)]
 pub struct CallerContext {
     /// The facility where the caller works.
-    #[level(OwnershipChecks)]
-    pub facility: AddedField<FacilityId>,
+    #[added(OwnershipChecks)]
+    pub facility: Option<FacilityId>,
     /// The person on whose behalf the call is made: the caller, or a patient who is present with
     /// the caller.
-    #[level(OwnershipChecks)]
-    pub person: AddedField<PersonId>,
+    #[added(OwnershipChecks)]
+    pub person: Option<PersonId>,
     /// The caller's own person ID, when a citizen acts on behalf of another person.
-    #[level(Representatives)]
-    pub representative: AddedField<PersonId>,
+    #[added(Representatives)]
+    pub representative: Option<PersonId>,
     /// How a citizen signed in, unless it was through an identity provider.
-    #[level(SessionOrigins)]
-    pub session: AddedField<CitizenSession>,
+    #[added(SessionOrigins)]
+    pub session: Option<CitizenSession>,
 }
 
 /// A citizen's session that depends on a staff member or a phone.
@@ -68,20 +67,16 @@ pub enum CitizenSession {
 
 impl CallerContext {
     /// A context with no field set.
-    pub const NONE: Self = Self {
-        facility: AddedField(None),
-        person: AddedField(None),
-        representative: AddedField(None),
-        session: AddedField(None),
-    };
+    pub const NONE: Self =
+        Self { facility: None, person: None, representative: None, session: None };
 
     /// Whether no field is set.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
-        self.facility.0.is_none()
-            && self.person.0.is_none()
-            && self.representative.0.is_none()
-            && self.session.0.is_none()
+        self.facility.is_none()
+            && self.person.is_none()
+            && self.representative.is_none()
+            && self.session.is_none()
     }
 }
 

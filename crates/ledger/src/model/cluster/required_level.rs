@@ -1,34 +1,26 @@
 //! The feature level that each part of a command requires.
 
-use crate::model::{
-    AddedField, Encrypted, Feature, FeatureLevel, Prehashed, Purpose, Purposes, Sealed, Text,
-};
+use crate::model::{Encrypted, Feature, FeatureLevel, Prehashed, Purpose, Purposes, Sealed, Text};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::num::{NonZeroU8, NonZeroU128};
 use smallvec::SmallVec;
 
-/// A value that a command can carry. [`AddedField`] must not implement this trait, so that a new
-/// field does not compile until it declares its feature.
+/// A value that a command can carry.
 #[diagnostic::on_unimplemented(
     message = "a command carries `{Self}`, which declares no feature level",
-    note = "mark an `AddedField` with `#[level(Feature)]`, and derive `RequiredLevel` for a type"
+    note = "derive `RequiredLevel` for the type"
 )]
 pub(crate) trait RequiredLevel {
     /// Returns the lowest level at which every node decodes the whole value.
     fn required_level(&self) -> FeatureLevel;
 }
 
-impl<T> AddedField<T> {
-    /// Returns the level that this field requires, given the feature that introduced it.
-    pub(crate) fn level_if_set(&self, feature: Feature) -> FeatureLevel
-    where
-        T: RequiredLevel,
-    {
-        match &self.0 {
-            Some(value) => feature.level().max(value.required_level()),
-            None => FeatureLevel::FIRST,
-        }
+/// Returns the level that an added field requires, given the feature that introduced it.
+pub(crate) fn level_if_set<T: RequiredLevel>(field: &Option<T>, feature: Feature) -> FeatureLevel {
+    match field {
+        Some(value) => feature.level().max(value.required_level()),
+        None => FeatureLevel::FIRST,
     }
 }
 
@@ -91,10 +83,10 @@ mod tests {
 
     #[derive(RequiredLevel)]
     struct Sample {
-        #[level(BedCounts)]
-        purposes: AddedField<Vec<Purpose>>,
-        #[level(Quotas)]
-        quota: AddedField<u8>,
+        #[added(BedCounts)]
+        purposes: Option<Vec<Purpose>>,
+        #[added(Quotas)]
+        quota: Option<u8>,
     }
 
     #[test]
@@ -106,7 +98,7 @@ mod tests {
             (Some(vec![Purpose::Booking, Purpose::Records]), Some(0), 9),
         ];
         for (purposes, quota, level) in cases {
-            let sample = Sample { purposes: AddedField(purposes), quota: AddedField(quota) };
+            let sample = Sample { purposes, quota };
             assert_eq!(Arc::new(sample).required_level(), FeatureLevel(level));
         }
     }

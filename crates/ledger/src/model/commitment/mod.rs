@@ -4,7 +4,6 @@ mod packed;
 
 pub use packed::PackedExtras;
 
-use super::added_field::AddedField;
 use super::catalogue::institution::InstitutionCode;
 use super::catalogue::service::AgeGroup;
 use super::catalogue::teleconsultation::Modality;
@@ -144,40 +143,56 @@ pub struct CommitmentExtras {
     pub referral: Option<ReferralId>,
     /// The time at which the patient arrived. A bed count made before this time does not include
     /// the patient.
-    pub arrived: AddedField<Moment>,
+    #[added]
+    pub arrived: Option<Moment>,
     /// The time at which recording the patient's arrival closed their referrals. It is stored so
     /// that those referrals can be reopened if the arrival is undone.
-    pub referrals_closed_at: AddedField<Moment>,
+    #[added]
+    pub referrals_closed_at: Option<Moment>,
     /// The time at which the patient confirmed attendance.
-    pub attendance_confirmed_at: AddedField<Moment>,
+    #[added]
+    pub attendance_confirmed_at: Option<Moment>,
     /// The latest message to the patient.
-    pub delivery: AddedField<Delivery>,
+    #[added]
+    pub delivery: Option<Delivery>,
     /// The time at which staff last reached the patient by telephone.
-    pub called: AddedField<Moment>,
+    #[added]
+    pub called: Option<Moment>,
     /// Set while the appointment is cancelled, unless the patient asked for that.
-    pub cancelled_visit: AddedField<CancelledVisit>,
+    #[added]
+    pub cancelled_visit: Option<CancelledVisit>,
     /// How the teleconsultation is held (video, telephone or in person), if that was changed after
     /// booking.
-    pub modality: AddedField<Modality>,
+    #[added]
+    pub modality: Option<Modality>,
     /// The series of visits that it belongs to, identified by the ID that the first visit had when
     /// the series was booked.
-    pub series: AddedField<CommitmentId>,
+    #[added]
+    pub series: Option<CommitmentId>,
     /// The booking that replaced this one when the patient was moved.
-    pub successor: AddedField<CommitmentId>,
+    #[added]
+    pub successor: Option<CommitmentId>,
     /// The facility whose desk took this bed without a referral.
-    pub sender: AddedField<FacilityId>,
+    #[added]
+    pub sender: Option<FacilityId>,
     /// When staff agreed the transfer, if they entered it afterwards.
-    pub agreed: AddedField<Moment>,
+    #[added]
+    pub agreed: Option<Moment>,
     /// The patient's age group, if staff corrected it after taking this bed without a referral.
-    pub corrected_age: AddedField<AgeGroup>,
+    #[added]
+    pub corrected_age: Option<AgeGroup>,
     /// The institution with which the patient was affiliated on arrival.
-    pub insurer: AddedField<InstitutionCode>,
+    #[added]
+    pub insurer: Option<InstitutionCode>,
     /// The time at which the appointment's cancellation was last undone.
-    pub restored: AddedField<Moment>,
+    #[added]
+    pub restored: Option<Moment>,
     /// What the facility recorded when it booked the visit.
-    pub visit: AddedField<Arc<VisitFlags>>,
+    #[added]
+    pub visit: Option<Arc<VisitFlags>>,
     /// Who last called the patient in.
-    pub consultation: AddedField<Consultation>,
+    #[added]
+    pub consultation: Option<Consultation>,
 }
 
 impl Commitment {
@@ -213,25 +228,25 @@ impl Commitment {
     /// Returns the facility whose desk took this bed without a referral.
     #[must_use]
     pub fn sender(&self) -> Option<FacilityId> {
-        self.rare()?.sender.0
+        self.rare()?.sender
     }
 
     /// Returns when staff agreed the transfer, if they entered it afterwards.
     #[must_use]
     pub fn agreed(&self) -> Option<Moment> {
-        self.rare()?.agreed.0
+        self.rare()?.agreed
     }
 
     /// Returns the patient's age group, if staff corrected it after taking this bed.
     #[must_use]
     pub fn corrected_age(&self) -> Option<AgeGroup> {
-        self.rare()?.corrected_age.0
+        self.rare()?.corrected_age
     }
 
     /// Returns what the facility recorded when it booked the visit.
     #[must_use]
     pub fn visit_flags(&self) -> VisitFlags {
-        match self.extras().visit.0.as_deref() {
+        match self.extras().visit.as_deref() {
             Some(flags) => *flags,
             None => VisitFlags::default(),
         }
@@ -262,13 +277,13 @@ impl Commitment {
     /// Returns the latest message to the patient, if any.
     #[must_use]
     pub fn delivery(&self) -> Option<Delivery> {
-        self.extras.as_ref()?.unpack().delivery.0
+        self.extras.as_ref()?.unpack().delivery
     }
 
     /// Returns the appointment, if it was cancelled in its patient's absence.
     #[must_use]
     pub fn cancelled_visit(&self) -> Option<CancelledVisit> {
-        self.rare().and_then(|extras| extras.cancelled_visit.0)
+        self.rare().and_then(|extras| extras.cancelled_visit)
     }
 
     /// Whether it was granted over capacity.
@@ -280,13 +295,13 @@ impl Commitment {
     /// Returns when the patient arrived.
     #[must_use]
     pub fn arrived(&self) -> Option<Moment> {
-        self.rare()?.arrived.0
+        self.rare()?.arrived
     }
 
     /// Returns who is seeing the patient. A call from before an undone arrival does not count.
     #[must_use]
     pub fn consultation(&self) -> Option<Consultation> {
-        let call = self.rare()?.consultation.0?;
+        let call = self.rare()?.consultation?;
         self.had_arrived_by(call.since).then_some(call)
     }
 
@@ -311,13 +326,13 @@ impl Commitment {
     /// changed after booking.
     #[must_use]
     pub fn modality(&self) -> Option<Modality> {
-        self.rare().and_then(|extras| extras.modality.0)
+        self.rare().and_then(|extras| extras.modality)
     }
 
     /// Returns the ID of the series of visits that this booking belongs to, if any.
     #[must_use]
     pub fn series(&self) -> Option<CommitmentId> {
-        self.rare().and_then(|extras| extras.series.0)
+        self.rare().and_then(|extras| extras.series)
     }
 
     /// Returns the referral that this commitment was made for, if any.

@@ -6,7 +6,6 @@
 
 use super::CommitmentExtras;
 use crate::digest::{Digester, Digestible};
-use crate::model::added_field::AddedField;
 use crate::model::consent::basis::Basis;
 use crate::model::messages::Delivery;
 use crate::model::schedules::visit::VisitFlags;
@@ -22,8 +21,8 @@ pub struct PackedExtras(ArcUnion<CommonExtras, CommitmentExtras>);
 #[derive(Debug)]
 struct CommonExtras {
     basis: Option<Basis>,
-    delivery: AddedField<Delivery>,
-    visit: AddedField<Arc<VisitFlags>>,
+    delivery: Option<Delivery>,
+    visit: Option<Arc<VisitFlags>>,
 }
 
 impl CommonExtras {
@@ -125,7 +124,7 @@ mod tests {
     fn only_a_rare_field_needs_the_long_form() {
         let basis = Some(Basis { kind: BasisKind::Consent, reference: 7, policy: None });
         let common = CommitmentExtras { basis, ..CommitmentExtras::default() };
-        let called = CommitmentExtras { called: AddedField(Some(Moment::ZERO)), ..common.clone() };
+        let called = CommitmentExtras { called: Some(Moment::ZERO), ..common.clone() };
 
         for (extras, is_long) in [(common, false), (called, true)] {
             let packed = PackedExtras::new(extras.clone());

@@ -5,7 +5,6 @@ use super::basis::{Action, Actions, BasisKind, Purpose, Purposes, Triage};
 use super::evidence::EvidenceRules;
 use super::records::Disposition;
 use crate::limits::NAME_BYTES_MAX;
-use crate::model::added_field::AddedField;
 use crate::model::catalogue::capability::AddedCapabilities;
 use crate::model::catalogue::institution::InstitutionCode;
 use crate::model::cluster::author::{Author, Roles};
@@ -58,40 +57,40 @@ pub struct Policy {
     /// booking then ends as a no-show. For bookings that are already overdue when this limit is
     /// introduced, the period starts at that time. If unset, the bed stays booked until a no-show
     /// is reported.
-    #[level(Base)]
-    pub overdue_seconds: AddedField<u32>,
+    #[added(Base)]
+    pub overdue_seconds: Option<u32>,
     /// The evidence that a consent needs for each purpose; [`EvidenceRules::DEFAULT`] if unset.
-    #[level(ConsentEvidence)]
-    pub evidence: AddedField<EvidenceRules>,
+    #[added(ConsentEvidence)]
+    pub evidence: Option<EvidenceRules>,
     /// The staff logins that may send their institution's affiliation feed (the updates on who is
     /// affiliated with it).
-    #[level(AffiliationFeeders)]
-    pub feeders: AddedField<Arc<Feeders>>,
+    #[added(AffiliationFeeders)]
+    pub feeders: Option<Arc<Feeders>>,
     /// Days for which a person's details are kept after their last write or activity. If unset, no
     /// details or case summaries are stored.
-    #[level(PatientDetails)]
-    pub details_days: AddedField<u16>,
+    #[added(PatientDetails)]
+    pub details_days: Option<u16>,
     /// The capabilities that the cluster knows besides the standard ones.
-    #[level(Diversion)]
-    pub capabilities: AddedField<Arc<AddedCapabilities>>,
+    #[added(Diversion)]
+    pub capabilities: Option<Arc<AddedCapabilities>>,
     /// The policy's own rules for emergency pathways, and those that it turns off.
-    #[level(Pathways)]
-    pub pathways: AddedField<Arc<PathwayTable>>,
+    #[added(Pathways)]
+    pub pathways: Option<Arc<PathwayTable>>,
     /// Days for which a consent is retained after it expired or was revoked. If unset, an ended
     /// consent is evicted only to make room for another of its person.
-    #[level(ConsentRetention)]
-    pub ended_consent_days: AddedField<u16>,
+    #[added(ConsentRetention)]
+    pub ended_consent_days: Option<u16>,
     /// Whether staff accounts are limited to their permissions. A new version without it inherits
     /// the previous version's value.
-    #[level(JobPermissions)]
-    pub enforce_jobs: AddedField<bool>,
+    #[added(JobPermissions)]
+    pub enforce_jobs: Option<bool>,
 }
 
 impl Policy {
     /// The evidence rules that apply.
     #[must_use]
     pub fn evidence_rules(&self) -> EvidenceRules {
-        self.evidence.0.unwrap_or(EvidenceRules::DEFAULT)
+        self.evidence.unwrap_or(EvidenceRules::DEFAULT)
     }
 
     /// Whether it destroys details, ended consents or the journal sooner than another policy.
@@ -110,8 +109,8 @@ impl Policy {
     pub fn retention(&self) -> [u32; 3] {
         let journal = Some(self.journal_days.0).filter(|days| *days > 0);
         [
-            self.details_days.0.map_or(0, u32::from),
-            self.ended_consent_days.0.map_or(u32::MAX, u32::from),
+            self.details_days.map_or(0, u32::from),
+            self.ended_consent_days.map_or(u32::MAX, u32::from),
             journal.map_or(u32::MAX, u32::from),
         ]
     }
@@ -119,7 +118,7 @@ impl Policy {
     /// The staff logins that may send affiliation feeds.
     #[must_use]
     pub fn feed_senders(&self) -> &[Author] {
-        self.feeders.0.as_ref().map_or(&[], |feeders| &feeders.all)
+        self.feeders.as_ref().map_or(&[], |feeders| &feeders.all)
     }
 }
 

@@ -5,7 +5,7 @@
 
 use super::policy::Policy;
 use crate::model::{
-    AddedField, Capability, CapabilitySet, Feature, FeatureLevel, Pathway, PathwayRule, QueueRule,
+    Capability, CapabilitySet, Feature, FeatureLevel, Pathway, PathwayRule, QueueRule,
 };
 
 impl QueueRule {
@@ -31,8 +31,8 @@ impl Pathway {
             limit_seconds: minutes * 60,
             fallback: set(fallback),
             is_approved: false,
-            onset_limit_seconds: AddedField(None),
-            door_seconds: AddedField(Some(door_minutes * 60)),
+            onset_limit_seconds: None,
+            door_seconds: Some(door_minutes * 60),
         };
 
         match self {
@@ -42,7 +42,7 @@ impl Pathway {
             }
             // Thrombolysis helps for 4.5 hours. Without an onset, three are assumed to remain.
             Self::Stroke => PathwayRule {
-                onset_limit_seconds: AddedField(Some(270 * 60)),
+                onset_limit_seconds: Some(270 * 60),
                 ..rule(&[Capability::THROMBOLYSIS, Capability::CT], 180, 60, &[Capability::CT])
             },
             // A target for access to surgery, not a safe delay.
@@ -60,7 +60,7 @@ impl Pathway {
 impl Policy {
     /// Returns the pathway rules in force at a feature level: the policy's own, then the defaults.
     pub fn pathway_rules(&self, level: FeatureLevel) -> impl Iterator<Item = PathwayRule> {
-        let table = self.pathways.0.as_deref();
+        let table = self.pathways.as_deref();
         let own = table.map_or(&[][..], |it| &it.rules);
         let has_default = move |pathway: &Pathway| {
             level.supports(Feature::EmergencyDefaults)
@@ -75,7 +75,7 @@ impl Policy {
     /// Returns the rule for emergency queues at a feature level, or `None` if they are off.
     #[must_use]
     pub fn queue_rule(&self, level: FeatureLevel) -> Option<QueueRule> {
-        match self.routing.queues.0 {
+        match self.routing.queues {
             Some(rule) => (!rule.is_disabled()).then_some(rule),
             None => level.supports(Feature::EmergencyDefaults).then_some(QueueRule::DEFAULT),
         }

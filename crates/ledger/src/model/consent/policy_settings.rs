@@ -45,15 +45,15 @@ settings! {
     "routing": routing => |_| None;
     "referral": referral => |_| None;
     "journal_days": journal_days => |it| Some(it.journal_days.0.to_string());
-    "overdue_within": overdue_seconds => |it| it.overdue_seconds.0.map(duration);
+    "overdue_within": overdue_seconds => |it| it.overdue_seconds.map(duration);
     "evidence": evidence => |_| None;
     "affiliation_feeders": feeders => |_| None;
-    "details_days": details_days => |it| it.details_days.0.map(|days| days.to_string());
+    "details_days": details_days => |it| it.details_days.map(|days| days.to_string());
     // A pathway can require an added capability, so the two are restored together.
     "pathways, capabilities": capabilities & pathways => |_| None;
     "ended_consent_days": ended_consent_days =>
-        |it| it.ended_consent_days.0.map(|days| days.to_string());
-    "enforce_jobs": enforce_jobs => |it| it.enforce_jobs.0.map(|is_on| is_on.to_string());
+        |it| it.ended_consent_days.map(|days| days.to_string());
+    "enforce_jobs": enforce_jobs => |it| it.enforce_jobs.map(|is_on| is_on.to_string());
 }
 
 fn duration(seconds: u32) -> String {

@@ -3,7 +3,6 @@
 use super::basis::{Purpose, Purposes};
 use super::evidence::{Attestation, ConsentDispute};
 use crate::limits::COURT_REFERENCE_BYTES_MAX;
-use crate::model::added_field::AddedField;
 use crate::model::catalogue::institution::InstitutionCode;
 use crate::model::cluster::author::Author;
 use crate::model::moment::Moment;
@@ -88,11 +87,14 @@ pub struct Consent {
     /// The evidence that the person gave the consent. It is absent if the caller was not
     /// authenticated or the cluster had not enabled `Feature::ConsentEvidence`; such a consent
     /// suffices for every purpose in its scope.
-    pub attestation: AddedField<Attestation>,
+    #[added]
+    pub attestation: Option<Attestation>,
     /// The person's report that they did not give this consent, if they made one.
-    pub dispute: AddedField<ConsentDispute>,
+    #[added]
+    pub dispute: Option<ConsentDispute>,
     /// The representative who gave it, if any; unset below feature level 11.
-    pub proxy: AddedField<Arc<ConsentProxy>>,
+    #[added]
+    pub proxy: Option<Arc<ConsentProxy>>,
 }
 
 impl Consent {
@@ -100,15 +102,15 @@ impl Consent {
     /// evidence.
     #[must_use]
     pub fn is_lone_staff_statement(&self) -> bool {
-        self.attestation.0.is_some_and(|attestation| attestation.is_lone_staff_statement())
+        self.attestation.is_some_and(|attestation| attestation.is_lone_staff_statement())
     }
 
     /// Returns the staff member on whose word alone the consent rests: they stated that the person
     /// gave it, or recorded the unconfirmed representative who did.
     #[must_use]
     pub fn sole_witness(&self) -> Option<Author> {
-        let statement = self.attestation.0.filter(Attestation::is_lone_staff_statement);
-        statement.map(|it| it.recorded_by).or_else(|| self.proxy.0.as_ref()?.sole_witness)
+        let statement = self.attestation.filter(Attestation::is_lone_staff_statement);
+        statement.map(|it| it.recorded_by).or_else(|| self.proxy.as_ref()?.sole_witness)
     }
 
     /// Whether the consent rests only on one staff member's statement, and the single booking that
@@ -116,13 +118,13 @@ impl Consent {
     #[must_use]
     pub fn is_used_up(&self) -> bool {
         self.is_lone_staff_statement()
-            && self.attestation.0.is_some_and(|attestation| attestation.used)
+            && self.attestation.is_some_and(|attestation| attestation.used)
     }
 
     /// Whether the person has disputed this consent and no auditor has closed the dispute yet.
     #[must_use]
     pub fn has_open_dispute(&self) -> bool {
-        self.dispute.0.is_some_and(|dispute| dispute.closed.is_none())
+        self.dispute.is_some_and(|dispute| dispute.closed.is_none())
     }
 
     /// Returns the time at which it takes effect: the start of its scope, but not before it was

@@ -6,7 +6,6 @@ use super::identification::Identification;
 use super::merge::{DifferentPeople, Merge};
 use super::proposal::IdentityProposal;
 use super::representation::{Representation, Representatives};
-use crate::model::added_field::AddedField;
 use crate::model::catalogue::institution::InstitutionCode;
 use crate::model::day::Day;
 use crate::model::moment::Moment;
@@ -161,25 +160,35 @@ pub struct PersonExtras {
     /// The duplicates that were merged into this person.
     pub merged_from: Vec<PersonId>,
     /// The time at which the death was recorded.
-    pub died: AddedField<Moment>,
+    #[added]
+    pub died: Option<Moment>,
     /// The people who may act on this person's behalf.
-    pub representatives: AddedField<Representatives>,
+    #[added]
+    pub representatives: Option<Representatives>,
     /// What the recorded death ended, if anything.
-    pub death_effects: AddedField<Arc<DeathEffects>>,
+    #[added]
+    pub death_effects: Option<Arc<DeathEffects>>,
     /// When a recipient of this person's messages last lost the right to their links and codes.
-    pub links_revoked: AddedField<Moment>,
+    #[added]
+    pub links_revoked: Option<Moment>,
     /// For an unidentified patient's record that was merged, how to separate it again.
-    pub identification: AddedField<Arc<Identification>>,
+    #[added]
+    pub identification: Option<Arc<Identification>>,
     /// The latest change of identity that waits for a second staff member.
-    pub proposal: AddedField<Arc<IdentityProposal>>,
+    #[added]
+    pub proposal: Option<Arc<IdentityProposal>>,
     /// When this record last came to stand for another identity, which ends its sessions.
-    pub identified: AddedField<Moment>,
+    #[added]
+    pub identified: Option<Moment>,
     /// The institution that registered the patient without an identifier.
-    pub registrar: AddedField<InstitutionCode>,
+    #[added]
+    pub registrar: Option<InstitutionCode>,
     /// The similar patients who are other people.
-    pub different_people: AddedField<DifferentPeople>,
+    #[added]
+    pub different_people: Option<DifferentPeople>,
     /// For a duplicate, how to undo its merge.
-    pub merge: AddedField<Arc<Merge>>,
+    #[added]
+    pub merge: Option<Arc<Merge>>,
 }
 
 impl Person {
@@ -215,30 +224,30 @@ impl Person {
     /// Whether the person's death has been recorded.
     #[must_use]
     pub fn has_died(&self) -> bool {
-        self.extras.as_ref().is_some_and(|extras| extras.died.0.is_some())
+        self.extras.as_ref().is_some_and(|extras| extras.died.is_some())
     }
 
     /// Returns the time at which the person's death was recorded.
     pub(crate) fn death_time(&self) -> Option<Moment> {
-        self.extras.as_ref()?.died.0
+        self.extras.as_ref()?.died
     }
 
     /// Returns the note with which this record's merge can be undone.
     #[must_use]
     pub fn identification(&self) -> Option<&Identification> {
-        self.extras.as_ref()?.identification.0.as_deref()
+        self.extras.as_ref()?.identification.as_deref()
     }
 
     /// Returns this duplicate's merge, until it is final.
     #[must_use]
     pub fn merge(&self) -> Option<&Merge> {
-        self.extras.as_ref()?.merge.0.as_deref()
+        self.extras.as_ref()?.merge.as_deref()
     }
 
     /// Returns the latest change of identity that waits for a second staff member.
     #[must_use]
     pub fn proposal(&self) -> Option<&IdentityProposal> {
-        self.extras.as_ref()?.proposal.0.as_deref()
+        self.extras.as_ref()?.proposal.as_deref()
     }
 
     /// Whether a facility registered the patient by name, so that nobody knows who covers them.
@@ -250,49 +259,48 @@ impl Person {
     /// Returns the institution that registered a patient who still has only a name.
     #[must_use]
     pub fn registrar(&self) -> Option<InstitutionCode> {
-        self.extras.as_ref().filter(|_| self.has_only_a_name())?.registrar.0
+        self.extras.as_ref().filter(|_| self.has_only_a_name())?.registrar
     }
 
     pub(crate) fn different_people(&self) -> &[PersonId] {
-        let list = self.extras.as_ref().and_then(|extras| extras.different_people.0.as_ref());
+        let list = self.extras.as_ref().and_then(|extras| extras.different_people.as_ref());
         list.map_or(&[], |list| &list.all)
     }
 
     pub(crate) fn set_different_people(&mut self, all: Vec<PersonId>) {
-        self.extras_mut().different_people.0 = (!all.is_empty()).then_some(DifferentPeople { all });
+        self.extras_mut().different_people = (!all.is_empty()).then_some(DifferentPeople { all });
         self.extras = self.extras.take().filter(|extras| **extras != PersonExtras::default());
     }
 
     /// Sets or clears the death record.
     pub fn set_death(&mut self, died: Option<Moment>) {
-        self.extras_mut().died = AddedField(died);
+        self.extras_mut().died = died;
         self.extras = self.extras.take().filter(|extras| **extras != PersonExtras::default());
     }
 
     /// Discards the change of identity that waits for a second staff member, if any.
     pub(crate) fn discard_proposal(&mut self) {
         if self.extras.is_some() {
-            self.extras_mut().proposal.0 = None;
+            self.extras_mut().proposal = None;
         }
     }
 
     /// Removes and returns the note of what the person's death ended.
     pub(crate) fn take_death_effects(&mut self) -> Option<Arc<DeathEffects>> {
-        Arc::make_mut(self.extras.as_mut()?).death_effects.0.take()
+        Arc::make_mut(self.extras.as_mut()?).death_effects.take()
     }
 
     /// Returns the representatives stored in this person record, including those whose authority
     /// has expired.
     #[must_use]
     pub fn representatives(&self) -> &[Representation] {
-        let existing = self.extras.as_ref().and_then(|extras| extras.representatives.0.as_ref());
+        let existing = self.extras.as_ref().and_then(|extras| extras.representatives.as_ref());
         existing.map_or(&[], |existing| &existing.all)
     }
 
     /// Replaces the representatives.
     pub(crate) fn set_representatives(&mut self, all: Vec<Representation>) {
-        self.extras_mut().representatives =
-            AddedField((!all.is_empty()).then_some(Representatives { all }));
+        self.extras_mut().representatives = (!all.is_empty()).then_some(Representatives { all });
         self.extras = self.extras.take().filter(|extras| **extras != PersonExtras::default());
     }
 

@@ -1,6 +1,6 @@
 //! Changes of a person's identity that wait for a second staff member.
 
-use crate::model::{AddedField, Author, FacilityId, Link, Moment, PersonId};
+use crate::model::{Author, FacilityId, Link, Moment, PersonId};
 
 /// A change that opens a record to the holder of another identity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible)]
@@ -32,5 +32,6 @@ pub struct IdentityProposal {
     /// The time from which it can no longer be confirmed.
     pub expires: Moment,
     /// The staff member's facility, whose worklist shows it.
-    pub facility: AddedField<FacilityId>,
+    #[added]
+    pub facility: Option<FacilityId>,
 }

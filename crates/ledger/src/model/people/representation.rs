@@ -1,7 +1,7 @@
 //! People who act on behalf of others.
 
 use crate::model::numbered::numbered;
-use crate::model::{AddedField, Author, Day, PersonId};
+use crate::model::{Author, Day, PersonId};
 use alloc::vec::Vec;
 
 /// A person's authority to act for another, recorded by staff who saw the supporting documents.
@@ -16,8 +16,8 @@ pub struct Representation {
     /// The first day on which it is no longer valid.
     pub until: Day,
     /// Who recorded it; unset below feature level 11. The ledger ignores a command's value.
-    #[level(WitnessedAuthority)]
-    pub witnesses: AddedField<Witnesses>,
+    #[added(WitnessedAuthority)]
+    pub witnesses: Option<Witnesses>,
 }
 
 impl Representation {
@@ -31,7 +31,7 @@ impl Representation {
     /// Returns the staff member who recorded it, until it is confirmed.
     #[must_use]
     pub fn sole_witness(&self) -> Option<Author> {
-        self.witnesses.0.filter(|it| it.confirmed_by.is_none()).map(|it| it.recorded_by)
+        self.witnesses.filter(|it| it.confirmed_by.is_none()).map(|it| it.recorded_by)
     }
 }
 

@@ -5,7 +5,6 @@
 
 use super::pathway::Treatment;
 use crate::limits::{DECISION_CANDIDATES_MAX, DECISION_EXCLUDED_WARDS_MAX, EXCLUSION_REASONS_MAX};
-use crate::model::added_field::AddedField;
 use crate::model::ids::{PolicyVersion, ServiceId};
 use crate::model::moment::{Moment, Revision};
 use alloc::vec::Vec;
@@ -27,14 +26,14 @@ pub struct Decision {
     /// The number of excluded services per reason, sorted by reason code.
     pub excluded: Vec<Excluded>,
     /// The search radius in seconds of road travel; unset for the whole country.
-    #[level(Base)]
-    pub radius_seconds: AddedField<u32>,
+    #[added(Base)]
+    pub radius_seconds: Option<u32>,
     /// For a pathway, the treatment that the offered or chosen wards provide.
-    #[level(Pathways)]
-    pub treatment: AddedField<Treatment>,
+    #[added(Pathways)]
+    pub treatment: Option<Treatment>,
     /// In an emergency, the wards that were nearer than the best candidate; unset for none.
-    #[level(Diversion)]
-    pub excluded_wards: AddedField<ExcludedWards>,
+    #[added(Diversion)]
+    pub excluded_wards: Option<ExcludedWards>,
 }
 
 /// One ranked candidate and the components of its cost.
@@ -66,11 +65,11 @@ pub struct RankedCandidate {
     /// Total cost, in equivalent seconds of travel.
     pub cost: u32,
     /// Set if the travel time was measured, not estimated.
-    #[level(RoadTimes)]
-    pub travel_measured: AddedField<bool>,
+    #[added(RoadTimes)]
+    pub travel_measured: Option<bool>,
     /// The penalty in seconds, if the facility was offline.
-    #[level(FacilityPresence)]
-    pub offline_seconds: AddedField<u32>,
+    #[added(FacilityPresence)]
+    pub offline_seconds: Option<u32>,
 }
 
 /// The number of services that a search excluded for one particular reason.
@@ -112,7 +111,7 @@ impl Decision {
     /// Returns the named excluded wards, nearest first.
     #[must_use]
     pub fn excluded_wards(&self) -> &[ExcludedWard] {
-        self.excluded_wards.0.as_ref().map_or(&[], |wards| &wards.nearest)
+        self.excluded_wards.as_ref().map_or(&[], |wards| &wards.nearest)
     }
 
     /// Whether the record is within its size limits and lists each exclusion reason once, in order.

@@ -1,7 +1,6 @@
 //! The emergencies that a hospital has yet to start treating, and the wait that they cause.
 
 use crate::limits::QUEUE_TIE_SECONDS;
-use crate::model::added_field::AddedField;
 use crate::model::moment::Moment;
 use alloc::vec::Vec;
 
@@ -11,30 +10,30 @@ pub struct QueueRule {
     /// Emergencies per hour for a hospital that states no rate; 0 to assume no wait there.
     pub default_rate: u8,
     /// Set if a physician has approved the rule.
-    #[level(EmergencyDefaults)]
-    pub approved: AddedField<bool>,
+    #[added(EmergencyDefaults)]
+    pub approved: Option<bool>,
     /// Set if the policy turns the rule off.
-    #[level(EmergencyDefaults)]
-    pub disabled: AddedField<bool>,
+    #[added(EmergencyDefaults)]
+    pub disabled: Option<bool>,
 }
 
 impl QueueRule {
     /// Returns a rule that is on, and that no physician has approved.
     #[must_use]
     pub const fn new(default_rate: u8) -> Self {
-        Self { default_rate, approved: AddedField(None), disabled: AddedField(None) }
+        Self { default_rate, approved: None, disabled: None }
     }
 
     /// Whether a physician has approved the rule.
     #[must_use]
     pub const fn is_approved(self) -> bool {
-        matches!(self.approved.0, Some(true))
+        matches!(self.approved, Some(true))
     }
 
     /// Whether the policy turns the rule off.
     #[must_use]
     pub const fn is_disabled(self) -> bool {
-        matches!(self.disabled.0, Some(true))
+        matches!(self.disabled, Some(true))
     }
 }
 

@@ -1,6 +1,5 @@
 //! Offers: requests to a facility to accept a referred patient, with a deadline for the answer.
 
-use crate::model::added_field::AddedField;
 use crate::model::commitment::Place;
 use crate::model::consent::basis::Basis;
 use crate::model::ids::{CommitmentId, ServiceId};
@@ -28,7 +27,8 @@ pub struct Offer {
     /// invitation (no place is held), the consent request or emergency justification is created
     /// only on acceptance, so the basis may have no `reference` yet. The basis is checked again on
     /// acceptance.
-    pub basis: AddedField<Basis>,
+    #[added]
+    pub basis: Option<Basis>,
 }
 
 /// Whether an offered place is reserved until the facility answers.

@@ -1,6 +1,5 @@
 //! Emergency pathways: the treatments that a time-critical condition needs.
 
-use crate::model::added_field::AddedField;
 use crate::model::catalogue::capability::{Capability, CapabilitySet};
 use crate::model::numbered::numbered;
 use alloc::vec::Vec;
@@ -75,15 +74,15 @@ pub struct PathwayTable {
     /// The policy's own rules, at most one for each pathway.
     pub rules: Vec<PathwayRule>,
     /// The pathways that it turns off.
-    #[level(EmergencyDefaults)]
-    pub disabled: AddedField<DisabledPathways>,
+    #[added(EmergencyDefaults)]
+    pub disabled: Option<DisabledPathways>,
 }
 
 impl PathwayTable {
     /// Returns the pathways that are turned off.
     #[must_use]
     pub fn disabled(&self) -> &[Pathway] {
-        self.disabled.0.as_ref().map_or(&[], |it| &it.pathways)
+        self.disabled.as_ref().map_or(&[], |it| &it.pathways)
     }
 }
 
@@ -109,11 +108,11 @@ pub struct PathwayRule {
     pub is_approved: bool,
     /// The limit in seconds from the first symptom, for a need that gives its onset. If unset, a
     /// need's onset is its diagnosis.
-    #[level(PathwayOnset)]
-    pub onset_limit_seconds: AddedField<u32>,
+    #[added(PathwayOnset)]
+    pub onset_limit_seconds: Option<u32>,
     /// The seconds from the patient's turn at the hospital to the preferred treatment.
-    #[level(DoorToTreatment)]
-    pub door_seconds: AddedField<u32>,
+    #[added(DoorToTreatment)]
+    pub door_seconds: Option<u32>,
 }
 
 /// A pathway's options, best first.
@@ -140,15 +139,15 @@ pub struct Treatment {
     /// The time limit for the preferred treatment, in seconds.
     pub limit_seconds: u32,
     /// The seconds from the patient's turn at the hospital to this treatment, if the rule has them.
-    #[level(DoorToTreatment)]
-    pub door_seconds: AddedField<u32>,
+    #[added(DoorToTreatment)]
+    pub door_seconds: Option<u32>,
 }
 
 impl Treatment {
     /// Returns the seconds that the limit leaves for reaching the hospital and waiting there.
     #[must_use]
     pub fn arrival_limit_seconds(&self) -> u32 {
-        self.limit_seconds.saturating_sub(self.door_seconds.0.unwrap_or(0))
+        self.limit_seconds.saturating_sub(self.door_seconds.unwrap_or(0))
     }
 }
 
@@ -161,8 +160,7 @@ impl PathwayRule {
             TreatmentTier::Fallback => self.fallback,
             TreatmentTier::Stabilisation => CapabilitySet::default(),
         };
-        let door_seconds =
-            AddedField(self.door_seconds.0.filter(|_| tier == TreatmentTier::Primary));
+        let door_seconds = self.door_seconds.filter(|_| tier == TreatmentTier::Primary);
         Treatment { tier, capabilities, limit_seconds: self.limit_seconds, door_seconds }
     }
 }

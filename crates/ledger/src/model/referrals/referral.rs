@@ -45,7 +45,6 @@ use crate::limits::{
     ADMISSION_TIMEOUT_SECONDS, CLOSED_REFERRAL_RETENTION_SECONDS, ESCALATION_DELAY_SECONDS_MIN,
     REPLY_RETENTION_SECONDS,
 };
-use crate::model::added_field::AddedField;
 use crate::model::beds::need::{Need, NeedKind};
 use crate::model::catalogue::capability::CapabilitySet;
 use crate::model::cluster::author::Author;
@@ -107,29 +106,40 @@ pub struct Referral {
     /// found no place to offer.
     pub decision: Option<Arc<Decision>>,
     /// The facility where the patient is already known, if specified.
-    pub known_at: AddedField<FacilityId>,
+    #[added]
+    pub known_at: Option<FacilityId>,
     /// The caller who assigned the triage level, if that happened after the request.
-    pub triaged_by: AddedField<Author>,
+    #[added]
+    pub triaged_by: Option<Author>,
     /// Set if staff other than the sender's made it an emergency, until the sender confirms that.
-    pub unconfirmed_emergency: AddedField<bool>,
+    #[added]
+    pub unconfirmed_emergency: Option<bool>,
     /// The ward whose bed the referral lost, until staff record transport to another ward or
     /// choose one.
-    pub lost_ward: AddedField<ServiceId>,
+    #[added]
+    pub lost_ward: Option<ServiceId>,
     /// The stage and booking that an early close ended, so that a correction can restore them.
     /// During the patient's stay, it holds the transport that their arrival ended.
-    pub before_close: AddedField<EndedReferral>,
+    #[added]
+    pub before_close: Option<EndedReferral>,
     /// The ward's acknowledgement, while an emergency patient is on the way to a bed.
-    pub acknowledgement: AddedField<Acknowledgement>,
+    #[added]
+    pub acknowledgement: Option<Acknowledgement>,
     /// The incident that the patient belongs to.
-    pub member: AddedField<Arc<IncidentMember>>,
+    #[added]
+    pub member: Option<Arc<IncidentMember>>,
     /// The clinical notes; unset if none was ever written.
-    pub notes: AddedField<Arc<ReferralNotes>>,
+    #[added]
+    pub notes: Option<Arc<ReferralNotes>>,
     /// What the booked bed is checked against.
-    pub watch: AddedField<DestinationWatch>,
+    #[added]
+    pub watch: Option<DestinationWatch>,
     /// The regulator, calls, texts and crew; unset until there is one.
-    pub coordination: AddedField<Arc<Coordination>>,
+    #[added]
+    pub coordination: Option<Arc<Coordination>>,
     /// Set if the sender asked for this bed as well as the patient's others.
-    pub additional: AddedField<bool>,
+    #[added]
+    pub additional: Option<bool>,
 }
 
 /// The triage level that a rule set derives from a questionnaire. It can raise the urgency that a
@@ -168,20 +178,20 @@ impl Referral {
     /// Returns the facility where the patient is already known. Defaults to the referring facility.
     #[must_use]
     pub fn known_at_facility(&self) -> Option<FacilityId> {
-        self.known_at.0.or(self.origin)
+        self.known_at.or(self.origin)
     }
 
     /// Returns the caller who assigned the triage level. Defaults to the caller who requested the
     /// referral.
     #[must_use]
     pub fn triaged_by(&self) -> Author {
-        self.triaged_by.0.unwrap_or(self.author)
+        self.triaged_by.unwrap_or(self.author)
     }
 
     /// Returns the incident that the patient belongs to.
     #[must_use]
     pub fn incident(&self) -> Option<&Incident> {
-        self.member.0.as_ref().map(|member| &member.incident)
+        self.member.as_ref().map(|member| &member.incident)
     }
 
     /// Whether the patient may have been injured in an incident. An evacuee's need is known, and so
@@ -189,7 +199,7 @@ impl Referral {
     #[must_use]
     pub fn is_casualty(&self) -> bool {
         self.incident().is_some_and(|incident| incident.profile.evacuated.is_none())
-            && matches!(self.need.pathway.0, None | Some(Pathway::Trauma))
+            && matches!(self.need.pathway, None | Some(Pathway::Trauma))
     }
 
     /// Returns the facility whose staff act as the sender: the origin, or else the incident's.
@@ -201,7 +211,7 @@ impl Referral {
     /// Returns the clinical notes, oldest first.
     #[must_use]
     pub fn notes(&self) -> &[ReferralNote] {
-        self.notes.0.as_deref().map(|notes| notes.entries.as_slice()).unwrap_or_default()
+        self.notes.as_deref().map(|notes| notes.entries.as_slice()).unwrap_or_default()
     }
 
     /// Whether the receiver has written advice or a counter-referral.
@@ -272,21 +282,21 @@ impl Referral {
     /// Returns the crew that has a link.
     #[must_use]
     pub fn crew(&self) -> Option<&Crew> {
-        self.coordination.0.as_ref()?.crew.as_ref()
+        self.coordination.as_ref()?.crew.as_ref()
     }
 
     /// Whether the sender or the crew has recorded that the patient left, for any bed.
     #[must_use]
     pub fn has_left(&self) -> bool {
         self.stage == Stage::Departed
-            || self.coordination.0.as_ref().is_some_and(|it| it.rerouted)
+            || self.coordination.as_ref().is_some_and(|it| it.rerouted)
             || self.crew().is_some_and(|crew| crew.departed.is_some())
     }
 
     /// Whether the crew, with or without a link, may not know where the patient is to go now.
     #[must_use]
     pub fn awaits_crew_confirmation(&self) -> bool {
-        self.coordination.0.as_ref().zip(self.expected_bed()).is_some_and(|(it, bed)| {
+        self.coordination.as_ref().zip(self.expected_bed()).is_some_and(|(it, bed)| {
             it.rerouted || it.crew.as_ref().is_some_and(|crew| crew.known != bed || crew.resumed)
         })
     }
@@ -295,7 +305,7 @@ impl Referral {
     /// confirmed the bed since.
     #[must_use]
     pub fn refusal_time(&self, party: CallParty) -> Option<Moment> {
-        let last_decision = self.coordination.0.as_ref()?.calls.iter().rfind(|call| {
+        let last_decision = self.coordination.as_ref()?.calls.iter().rfind(|call| {
             call.party == party
                 && call.bed == self.expected_bed()
                 && matches!(call.result, CallResult::Confirmed | CallResult::Unable)
@@ -311,7 +321,7 @@ impl Referral {
     /// Whether a ward has said on the telephone that it cannot receive the patient.
     #[must_use]
     pub fn was_unable(&self, ward: ServiceId) -> bool {
-        self.coordination.0.iter().flat_map(|it| &it.calls).any(|call| {
+        self.coordination.iter().flat_map(|it| &it.calls).any(|call| {
             (call.party, call.result) == (CallParty::Destination, CallResult::Unable)
                 && call.bed.is_some_and(|bed| bed.ward == ward)
         })
@@ -320,7 +330,7 @@ impl Referral {
     /// Returns the texts about the transfer, oldest first.
     #[must_use]
     pub fn texts(&self) -> &[TransferText] {
-        self.coordination.0.as_ref().map_or(&[], |coordination| &coordination.texts)
+        self.coordination.as_ref().map_or(&[], |coordination| &coordination.texts)
     }
 
     /// Returns the number of the next text about the transfer.
@@ -330,13 +340,13 @@ impl Referral {
     }
 
     pub(crate) fn coordination_mut(&mut self) -> &mut Coordination {
-        Arc::make_mut(self.coordination.0.get_or_insert_default())
+        Arc::make_mut(self.coordination.get_or_insert_default())
     }
 
     /// Returns the pathway's treatment for which a bed was offered or booked.
     #[must_use]
     pub fn treatment(&self) -> Option<Treatment> {
-        if self.stage == Stage::Searching { None } else { self.decision.as_ref()?.treatment.0 }
+        if self.stage == Stage::Searching { None } else { self.decision.as_ref()?.treatment }
     }
 
     /// Returns the capabilities that the patient relies on at the offered or booked ward.
@@ -346,7 +356,7 @@ impl Referral {
 
     /// Returns the time at which a travelling patient's destination must be checked again.
     pub(crate) fn next_review(&self) -> Option<Moment> {
-        self.pending_booking().and(self.watch.0?.next_review)
+        self.pending_booking().and(self.watch?.next_review)
     }
 
     /// Returns the travel time to a ward that the last ranking found, or zero if it is not listed.
@@ -366,7 +376,7 @@ impl Referral {
     /// Whether the ward has yet to acknowledge the patient.
     #[must_use]
     pub fn awaits_acknowledgement(&self) -> bool {
-        self.acknowledgement.0.is_some_and(|it| it.receipt.is_none())
+        self.acknowledgement.is_some_and(|it| it.receipt.is_none())
     }
 
     /// Whether the patient should have arrived by `now`, but has not.
@@ -436,7 +446,7 @@ impl Referral {
             }
             (_, Some(last)) => last.plus_seconds(timeouts.expire_seconds),
         };
-        let acknowledgement = self.acknowledgement.0.and_then(Acknowledgement::timer);
+        let acknowledgement = self.acknowledgement.and_then(Acknowledgement::timer);
         offer_deadline
             .into_iter()
             .chain(acknowledgement)
@@ -465,7 +475,7 @@ impl Referral {
             Stage::ReturnOwed => self.since.plus_seconds(timeouts.return_seconds),
             Stage::Closed(
                 CloseReason::Advised | CloseReason::Returned | CloseReason::Unreturned,
-            ) if self.notes.0.is_some() => self.since.plus_seconds(REPLY_RETENTION_SECONDS),
+            ) if self.notes.is_some() => self.since.plus_seconds(REPLY_RETENTION_SECONDS),
             Stage::Closed(_) => self.since.plus_seconds(CLOSED_REFERRAL_RETENTION_SECONDS),
         }
     }

@@ -5,7 +5,6 @@ use super::emergency_queue::QueueRule;
 use crate::limits::{
     MEXICAN_STATE_COUNT, RANKING_PENALTY_SECONDS_MAX, SPEED_KMH_MAX, WEIGHT_PERMILLE_MAX,
 };
-use crate::model::added_field::AddedField;
 use alloc::vec::Vec;
 
 /// The ranking weights. A candidate's cost is its travel time plus penalties, all expressed in
@@ -44,8 +43,8 @@ pub struct Routing {
     /// already known.
     pub newcomer_seconds: u32,
     /// The policy's own rule for emergency queues. If unset, the default one applies.
-    #[level(EmergencyQueues)]
-    pub queues: AddedField<QueueRule>,
+    #[added(EmergencyQueues)]
+    pub queues: Option<QueueRule>,
 }
 
 /// The ratio of road distance to straight-line distance in one state.
@@ -76,7 +75,7 @@ impl Routing {
             divergence_seconds: 120,
             crossing_seconds: 300,
             newcomer_seconds: 300,
-            queues: AddedField(None),
+            queues: None,
         }
     }
 

@@ -6,7 +6,6 @@ use crate::limits::{
     POLICY_TIMEOUT_SECONDS_MAX, POLICY_TIMEOUT_SECONDS_MIN, RADIUS_SECONDS_MAX, REASON_BYTES_MAX,
     REFERRAL_INSTITUTIONS_MAX, ROUTINE_WORKING_DAYS_MAX,
 };
-use crate::model::added_field::AddedField;
 use crate::model::catalogue::institution::InstitutionCode;
 use crate::model::consent::basis::Triage;
 use crate::model::text::Text;
@@ -54,16 +53,16 @@ pub struct ReferralTimes {
     /// Seconds after an escalation until an open referral expires or its owner is reminded again.
     pub expire_seconds: u32,
     /// The search radius settings. If unset, searches cover the whole country from the start.
-    #[level(Base)]
-    pub search_radius: AddedField<SearchRadius>,
+    #[added(Base)]
+    pub search_radius: Option<SearchRadius>,
     /// The rule for sending emergency patients to a full ward. If unset, referrals are never sent
     /// to one automatically.
-    #[level(Base)]
-    pub overcapacity: AddedField<Overcapacity>,
+    #[added(Base)]
+    pub overcapacity: Option<Overcapacity>,
     /// The working days that a facility has to answer a routine referral. If unset, `answer`
     /// applies.
-    #[level(RoutineReferrals)]
-    pub routine_working_days: AddedField<u8>,
+    #[added(RoutineReferrals)]
+    pub routine_working_days: Option<u8>,
 }
 
 /// The rule that keeps emergency patients from being turned away or driven past capable hospitals.
@@ -96,9 +95,9 @@ impl ReferralTimes {
             triage_seconds: 300,
             return_seconds: 7 * 86_400,
             expire_seconds: 30 * 86_400,
-            search_radius: AddedField(None),
-            overcapacity: AddedField(None),
-            routine_working_days: AddedField(None),
+            search_radius: None,
+            overcapacity: None,
+            routine_working_days: None,
         }
     }
 
@@ -131,10 +130,9 @@ impl ReferralTimes {
                 .all(|s| (POLICY_TIMEOUT_SECONDS_MIN..=POLICY_TIMEOUT_SECONDS_MAX).contains(s))
             && self
                 .routine_working_days
-                .0
                 .is_none_or(|days| (1..=ROUTINE_WORKING_DAYS_MAX).contains(&days))
-            && self.search_radius.0.is_none_or(|search_radius| search_radius.is_valid())
-            && self.overcapacity.0.as_ref().is_none_or(|overcapacity| {
+            && self.search_radius.is_none_or(|search_radius| search_radius.is_valid())
+            && self.overcapacity.as_ref().is_none_or(|overcapacity| {
                 overcapacity.extra_travel_seconds <= RADIUS_SECONDS_MAX
                     && (1..=BEDS_PER_SERVICE_MAX).contains(&overcapacity.beds)
                     && !overcapacity.reason.is_empty()

@@ -6,7 +6,6 @@ use super::quota::Sessions;
 use super::staffing::Staffing;
 use crate::collections::derived::Derived;
 use crate::limits::OUTCOME_WINDOW_SECONDS;
-use crate::model::added_field::AddedField;
 use crate::model::ids::{FacilityId, ServiceId, SlotId};
 use crate::model::moment::Moment;
 use alloc::collections::BTreeSet;
@@ -142,21 +141,27 @@ pub struct Agenda {
     pub blocked: BTreeSet<u16>,
     /// The *dropped* slots: those that are blocked because they were removed from the service's
     /// schedule.
-    pub dropped: AddedField<Arc<DroppedSlots>>,
+    #[added]
+    pub dropped: Option<Arc<DroppedSlots>>,
     /// Slots that had been blocked manually before they were removed from the schedule. If a later
     /// schedule has slots at the same time again, those slots stay blocked.
-    pub closed: AddedField<Arc<SlotList>>,
+    #[added]
+    pub closed: Option<Arc<SlotList>>,
     /// The quotas and the overbooking of its slots.
-    pub sessions: AddedField<Arc<Sessions>>,
+    #[added]
+    pub sessions: Option<Arc<Sessions>>,
     /// The slot index of each completed visit. It is kept so that the place still counts as used
     /// after its booking has ended.
-    pub served: AddedField<Arc<SlotList>>,
+    #[added]
+    pub served: Option<Arc<SlotList>>,
     /// The number of past weeks that have been removed from memory (evicted); set only for a
     /// *weekly* agenda. A weekly agenda is generated from a schedule and has one row of slots per
     /// week. It gains a row as each new week opens for booking, and evicts past rows one at a time.
-    pub evicted_weeks: AddedField<u16>,
+    #[added]
+    pub evicted_weeks: Option<u16>,
     /// The practitioners of its slots.
-    pub staffing: AddedField<Arc<Staffing>>,
+    #[added]
+    pub staffing: Option<Arc<Staffing>>,
     /// The commitments in each slot.
     pub taken: Derived<Occupancy>,
     /// The slots during which the building is closed. They are stored here so that neither a
@@ -189,19 +194,19 @@ impl Agenda {
     /// Returns the slots that had been blocked manually before they were removed from the schedule.
     #[must_use]
     pub fn closed_slots(&self) -> &[u16] {
-        self.closed.0.as_ref().map_or(&[], |list| &list.slots)
+        self.closed.as_ref().map_or(&[], |list| &list.slots)
     }
 
     /// Whether the slot was removed from the service's schedule.
     #[must_use]
     pub fn is_dropped(&self, index: u16) -> bool {
-        self.dropped.0.as_ref().is_some_and(|dropped| dropped.slots.contains(&index))
+        self.dropped.as_ref().is_some_and(|dropped| dropped.slots.contains(&index))
     }
 
     /// Whether the agenda has one row per week.
     #[must_use]
     pub const fn is_weekly(&self) -> bool {
-        self.evicted_weeks.0.is_some()
+        self.evicted_weeks.is_some()
     }
 
     /// Returns the index range of the slots that the agenda still holds, which excludes past weeks
@@ -209,7 +214,7 @@ impl Agenda {
     #[must_use]
     pub fn slot_range(&self) -> Range<u16> {
         let rows = |count: u16| count.saturating_mul(self.shape.columns);
-        rows(self.evicted_weeks.0.unwrap_or(0))..rows(self.shape.rows)
+        rows(self.evicted_weeks.unwrap_or(0))..rows(self.shape.rows)
     }
 
     /// Returns the retained slots that start in `from..before`.
@@ -262,15 +267,15 @@ impl Agenda {
     pub(crate) fn trim_slot_data(&mut self) {
         let slots = self.slot_range();
         self.blocked.retain(|slot| slots.contains(slot));
-        self.dropped.0.take_if(|dropped| {
+        self.dropped.take_if(|dropped| {
             Arc::make_mut(dropped).slots.retain(|slot| slots.contains(slot));
             dropped.slots.is_empty()
         });
-        if let Some(staffing) = &mut self.staffing.0 {
+        if let Some(staffing) = &mut self.staffing {
             Arc::make_mut(staffing).busy.retain(|slot| slots.contains(slot));
         }
         for list in [&mut self.closed, &mut self.served] {
-            list.0.take_if(|list| {
+            list.take_if(|list| {
                 Arc::make_mut(list).slots.retain(|slot| slots.contains(slot));
                 list.slots.is_empty()
             });

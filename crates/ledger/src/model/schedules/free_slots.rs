@@ -70,13 +70,13 @@ impl Agenda {
         let is_plain = self.overbooking_percent() == 0
             && self.suspended.end <= slots.start
             && self.blocked.range(slots.clone()).next().is_none()
-            && !self.staffing.0.as_deref().is_some_and(is_busy)
-            && self.served.0.as_ref().is_none_or(|served| served.slots.last() < Some(&slots.start));
+            && !self.staffing.as_deref().is_some_and(is_busy)
+            && self.served.as_ref().is_none_or(|served| served.slots.last() < Some(&slots.start));
         let start = match self.session(slots.end - 1) {
             Some((session, _)) if is_plain => {
                 self.slots_between(session.quotas_end(), Moment::MAX).start
             }
-            None if is_plain && self.sessions.0.is_none() => slots.start,
+            None if is_plain && self.sessions.is_none() => slots.start,
             _ => slots.end,
         };
         start.clamp(slots.start, slots.end)..slots.end
@@ -128,7 +128,7 @@ mod tests {
     use crate::limits::WEEK_SECONDS;
     use crate::model::schedules::agenda::SlotList;
     use crate::model::{
-        AddedField, AgendaShape, CommitmentId, FacilityId, Quotas, ServiceId, Sessions, Weekly,
+        AgendaShape, CommitmentId, FacilityId, Quotas, ServiceId, Sessions, Weekly,
     };
     use alloc::sync::Arc;
     use alloc::vec::Vec;
@@ -157,10 +157,10 @@ mod tests {
                 until: SHAPE.slot_end(last),
                 step_seconds: SHAPE.step_seconds,
                 quotas: Quotas { walk_in, desk, follow_up, ..Quotas::default() },
-                weekly: AddedField(Some(Weekly { repeats, overbooking })),
-                practitioner: AddedField(None),
+                weekly: Some(Weekly { repeats, overbooking }),
+                practitioner: None,
             };
-            let once = Session { weekly: AddedField(None), ..session };
+            let once = Session { weekly: None, ..session };
             let second = Session { from: once.until, until: SHAPE.slot_end(11), ..once };
             let list = if repeats < 3 { alloc::vec![session] } else { alloc::vec![once, second] };
             Sessions { list: list.into(), overbooking }
@@ -180,12 +180,12 @@ mod tests {
                     facility: FacilityId(0),
                     shape: SHAPE,
                     blocked: blocked.unwrap_or_default(),
-                    dropped: AddedField(None),
-                    closed: AddedField(None),
-                    sessions: AddedField(sessions.map(Arc::new)),
-                    served: AddedField(served.map(Arc::new)),
-                    evicted_weeks: AddedField(None),
-                    staffing: AddedField(busy.map(Arc::new)),
+                    dropped: None,
+                    closed: None,
+                    sessions: sessions.map(Arc::new),
+                    served: served.map(Arc::new),
+                    evicted_weeks: None,
+                    staffing: busy.map(Arc::new),
                     taken: Default::default(),
                     suspended: crate::Derived(suspended.map_or(0..0, |first| first..first + 6)),
                 };

@@ -6,7 +6,7 @@ use crate::limits::{
     COUNTER_LATE_SECONDS_MAX, COUNTER_LEAD_SECONDS, SESSION_GAP_SECONDS, WALK_IN_LATE_SECONDS,
     WEEK_SECONDS,
 };
-use crate::model::{AddedField, Agenda, FacilityId, Moment};
+use crate::model::{Agenda, FacilityId, Moment};
 use alloc::vec::Vec;
 use smallvec::SmallVec;
 
@@ -72,12 +72,12 @@ pub struct Session {
     pub quotas: Quotas,
     /// Recurrence data, set only in a weekly agenda.
     // Only the ledger sets this. A command that does is rejected at every level.
-    #[level(Quotas)]
-    pub weekly: AddedField<Weekly>,
+    #[added(Quotas)]
+    pub weekly: Option<Weekly>,
     /// The staff number of the practitioner whose slots this session covers. It is set only in
     /// commands; agendas do not store it.
-    #[level(PractitionerResources)]
-    pub practitioner: AddedField<u32>,
+    #[added(PractitionerResources)]
+    pub practitioner: Option<u32>,
 }
 
 /// How a session repeats in the following weeks of a weekly agenda.
@@ -93,7 +93,7 @@ impl Session {
     /// Returns this session as it occurs `weeks` weeks later, without repetitions.
     fn weeks_later(&self, weeks: u64) -> Self {
         let later = |moment: Moment| moment.plus_seconds(weeks * u64::from(WEEK_SECONDS));
-        let weekly = AddedField(self.weekly.0.map(|weekly| Weekly { repeats: 0, ..weekly }));
+        let weekly = self.weekly.map(|weekly| Weekly { repeats: 0, ..weekly });
         Self { from: later(self.from), until: later(self.until), weekly, ..*self }
     }
 
@@ -111,7 +111,7 @@ impl Session {
     }
 
     fn repeat_count(&self) -> u64 {
-        self.weekly.0.map_or(0, |weekly| weekly.repeats.into())
+        self.weekly.map_or(0, |weekly| weekly.repeats.into())
     }
 
     /// Iterates over the individual weekly occurrences of this session.
@@ -125,7 +125,7 @@ impl Session {
         for next in sessions {
             let last =
                 list.last_mut().filter(|last| last.weeks_later(last.repeat_count() + 1) == next);
-            match last.and_then(|last| last.weekly.0.as_mut()) {
+            match last.and_then(|last| last.weekly.as_mut()) {
                 Some(last) => last.repeats += 1,
                 None => list.push(next),
             }
@@ -174,7 +174,7 @@ impl Agenda {
     /// Returns the session of a slot with this start, and the time until which later slots have the
     /// same session.
     pub(super) fn session_at(&self, start: Moment) -> Option<(Session, Moment)> {
-        let list = &self.sessions.0.as_ref()?.list;
+        let list = &self.sessions.as_ref()?.list;
         let (begun, later) = list.split_at(list.partition_point(|session| session.from <= start));
         let last = begun.last()?;
         let weeks = start.seconds_since(last.from) / u64::from(WEEK_SECONDS);
@@ -203,7 +203,7 @@ impl Agenda {
     }
 
     pub(super) fn overbooking_percent(&self) -> u8 {
-        self.sessions.0.as_ref().map_or(0, |sessions| sessions.overbooking)
+        self.sessions.as_ref().map_or(0, |sessions| sessions.overbooking)
     }
 
     /// Returns the capacity of the slot that starts this many seconds into this session, if any.
@@ -215,7 +215,6 @@ impl Agenda {
         let extra = session.and_then(|(session, seconds)| {
             let percent = session
                 .weekly
-                .0
                 .map(|weekly| weekly.overbooking)
                 .unwrap_or_else(|| self.overbooking_percent());
             let step = u64::from(session.step_seconds);
@@ -297,7 +296,7 @@ impl Agenda {
     /// Returns the number of completed visits in a slot that has started, or else zero.
     #[inline]
     pub(super) fn served_count(&self, index: u16, now: Moment) -> u8 {
-        let Some(served) = &self.served.0 else { return 0 };
+        let Some(served) = &self.served else { return 0 };
         if self.shape.slot_start(index) > now {
             return 0;
         }

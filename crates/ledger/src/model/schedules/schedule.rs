@@ -7,7 +7,7 @@
 use crate::limits::{
     EXCEPTIONS_PER_SCHEDULE_MAX, IMPORTED_ABSENCES_MAX, SHIFTS_MAX, ZONE_BYTES_MAX,
 };
-use crate::model::{AddedField, Contact, Day, Moment, Prehashed, Quotas, Revision, Text};
+use crate::model::{Contact, Day, Moment, Prehashed, Quotas, Revision, Text};
 use alloc::vec::Vec;
 
 /// A recurring block of working hours.
@@ -39,11 +39,11 @@ pub struct Shift {
     /// Whether the shift also takes place on official holidays.
     pub on_holidays: bool,
     /// Its slot quotas.
-    #[level(Quotas)]
-    pub quotas: AddedField<Quotas>,
+    #[added(Quotas)]
+    pub quotas: Option<Quotas>,
     /// The staff number of the practitioner who works this shift.
-    #[level(ShiftPractitioners)]
-    pub practitioner: AddedField<u32>,
+    #[added(ShiftPractitioners)]
+    pub practitioner: Option<u32>,
 }
 
 /// A range of days on which a clinic is closed, either all day or for the same hours of each day.
@@ -60,8 +60,8 @@ pub struct Closure {
     pub until_minute: u16,
     /// The staff number of an absent practitioner. If set, the closure removes only that
     /// practitioner's slots.
-    #[level(ShiftPractitioners)]
-    pub practitioner: AddedField<u32>,
+    #[added(ShiftPractitioners)]
+    pub practitioner: Option<u32>,
 }
 
 /// The absences that were imported from practitioners' calendars. They are kept apart from the
@@ -108,14 +108,14 @@ pub struct Schedule {
     /// The minute of the day at which one more day opens for booking.
     pub release_minute: u16,
     /// The maximum overbooking percentage that the clinic accepts to offset no-shows.
-    #[level(Quotas)]
-    pub overbooking: AddedField<u8>,
+    #[added(Quotas)]
+    pub overbooking: Option<u8>,
     /// The contact details for its teleconsultations.
-    #[level(Quotas)]
-    pub contact: AddedField<Contact>,
+    #[added(Quotas)]
+    pub contact: Option<Contact>,
     /// The practitioners' imported absences, which apply like closures.
-    #[level(ImportedAbsences)]
-    pub imports: AddedField<Prehashed<AbsenceImports>>,
+    #[added(ImportedAbsences)]
+    pub imports: Option<Prehashed<AbsenceImports>>,
 }
 
 impl Schedule {
@@ -124,19 +124,19 @@ impl Schedule {
     pub fn is_within_limits(&self) -> bool {
         self.shifts.len() <= SHIFTS_MAX
             && self.extras.len() + self.closures.len() <= EXCEPTIONS_PER_SCHEDULE_MAX
-            && self.imports.0.as_ref().is_none_or(|all| all.size() <= IMPORTED_ABSENCES_MAX)
+            && self.imports.as_ref().is_none_or(|all| all.size() <= IMPORTED_ABSENCES_MAX)
     }
 
     /// Returns the schedule without its extra sessions, closures and absences.
     #[must_use]
     pub fn hours(&self) -> Self {
-        Self { extras: Vec::new(), closures: Vec::new(), imports: AddedField(None), ..self.clone() }
+        Self { extras: Vec::new(), closures: Vec::new(), imports: None, ..self.clone() }
     }
 
     /// Returns the imports of all practitioners.
     #[must_use]
     pub fn absence_imports(&self) -> &[AbsenceImport] {
-        self.imports.0.as_ref().map_or(&[], |imports| &imports.list)
+        self.imports.as_ref().map_or(&[], |imports| &imports.list)
     }
 
     /// Returns the closures that staff entered, followed by the imported absences.
@@ -200,6 +200,6 @@ pub struct Timetable {
     pub version: Revision,
     /// Set if every slot generated from this schedule was assigned to the practitioner of its
     /// shift.
-    #[level(PractitionerResources)]
-    pub staffed: AddedField<bool>,
+    #[added(PractitionerResources)]
+    pub staffed: Option<bool>,
 }

@@ -36,7 +36,7 @@ impl Agenda {
     /// The practitioner of a slot, if it has one.
     #[must_use]
     pub fn practitioner(&self, index: u16) -> Option<u32> {
-        let runs = &self.staffing.0.as_ref()?.runs;
+        let runs = &self.staffing.as_ref()?.runs;
         runs[..runs.partition_point(|run| run.first <= index)].last()?.practitioner
     }
 
@@ -44,13 +44,13 @@ impl Agenda {
     #[must_use]
     #[inline]
     pub fn is_practitioner_busy(&self, index: u16) -> bool {
-        self.staffing.0.as_ref().is_some_and(|staffing| staffing.busy.contains(&index))
+        self.staffing.as_ref().is_some_and(|staffing| staffing.busy.contains(&index))
     }
 
     /// Iterates over the staff numbers of the agenda's practitioners. A number may appear more than
     /// once.
     pub fn practitioners(&self) -> impl Iterator<Item = u32> + use<'_> {
-        let runs = self.staffing.0.iter().flat_map(|staffing| &staffing.runs);
+        let runs = self.staffing.iter().flat_map(|staffing| &staffing.runs);
         runs.filter_map(|run| run.practitioner)
     }
 

@@ -3,7 +3,7 @@
 //! Every visit occupies a slot, even if its patient was promised another time. The promised time
 //! is shown to people, but conflicts and closures use the time of the slot.
 
-use crate::model::{AddedField, Author, CommitmentId, Moment, ServiceId};
+use crate::model::{Author, CommitmentId, Moment, ServiceId};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -23,8 +23,8 @@ pub struct VisitFlags {
 impl VisitFlags {
     /// Returns the stored form, which is unset for an ordinary visit.
     #[must_use]
-    pub fn to_field(self) -> AddedField<Arc<Self>> {
-        AddedField((self != Self::default()).then(|| Arc::new(self)))
+    pub fn to_field(self) -> Option<Arc<Self>> {
+        (self != Self::default()).then(|| Arc::new(self))
     }
 }
 

@@ -1,7 +1,7 @@
 //! Waiting lists for appointments.
 
 use crate::limits::{WAITING_LEAD_TIME_SECONDS, WAITING_OFFERS_MAX};
-use crate::model::{AddedField, Author, CommitmentId, Moment, Offset, PersonId, Place};
+use crate::model::{Author, CommitmentId, Moment, Offset, PersonId, Place};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -32,7 +32,8 @@ pub struct WaitingEntry {
     /// The hold on the slot most recently offered to the patient. That hold may already have ended.
     pub hold: Option<CommitmentId>,
     /// The days and hours that suit the patient; unset for all.
-    pub hours: AddedField<Arc<WaitingHours>>,
+    #[added]
+    pub hours: Option<Arc<WaitingHours>>,
 }
 
 /// The weekdays and local times at which a waiting patient can attend.
@@ -66,7 +67,7 @@ impl WaitingEntry {
     #[must_use]
     pub fn suits(&self, start: Moment) -> bool {
         (self.earliest..self.latest).contains(&start)
-            && self.hours.0.as_ref().is_none_or(|hours| hours.contains(start))
+            && self.hours.as_ref().is_none_or(|hours| hours.contains(start))
     }
 
     /// Returns the earliest start of a slot that can be offered at `now`.

@@ -3,7 +3,7 @@
 use super::count_order::Count;
 use super::report::Report;
 use crate::limits::REPORT_EXCEPTIONS_MAX;
-use crate::model::{AddedField, BedCount, Feature, Moment, ServiceId, Ward, WardReport};
+use crate::model::{BedCount, Feature, Moment, ServiceId, Ward, WardReport};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::{ApplyContext, State};
@@ -46,7 +46,7 @@ impl CountBeds {
             ward.current_report().ok_or(Rejection::NeverReported)?;
             self.update_ward(context, |ward| {
                 ward.last_heard = ward.last_heard.max(counted);
-                ward.counted = AddedField(Some(counted));
+                ward.counted = Some(counted);
                 if orders_counts {
                     ward.note_stated_time(self.counted);
                 }
@@ -73,15 +73,15 @@ impl CountBeds {
             available,
             accounted_through,
             exceptions,
-            counted: AddedField(Some(stated)),
-            board: AddedField(None),
+            counted: Some(stated),
+            board: None,
         };
         let watermark = last_report.map_or(0, WardReport::min_accounted_through);
         let beds = report.validate_counts()?;
         let done = report.store(context, beds);
         self.update_ward(context, |ward| {
             if let Some(last_report) = &mut ward.report {
-                last_report.reported_through = AddedField(Some(watermark));
+                last_report.reported_through = Some(watermark);
             }
         });
         Ok(done)

@@ -7,8 +7,8 @@ use crate::limits::{
     BEDS_PER_SERVICE_MAX, BOARD_BEDS_MAX, REPORT_EXCEPTIONS_MAX, REPORT_SEQUENCE_MAX,
 };
 use crate::model::{
-    AddedField, BedCount, Board, ExcessClaim, FacilityId, Feature, Moment, Prehashed, Registered,
-    ServiceId, Ward, WardReport,
+    BedCount, Board, ExcessClaim, FacilityId, Feature, Moment, Prehashed, Registered, ServiceId,
+    Ward, WardReport,
 };
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -36,12 +36,12 @@ pub struct Report {
     pub exceptions: Vec<u64>,
     /// The time of the count, which determines the report's age. If unset, a report that repeats
     /// the previous numbers does not count as fresh.
-    #[level(BedCounts)]
-    pub counted: AddedField<Moment>,
+    #[added(BedCounts)]
+    pub counted: Option<Moment>,
     /// The beds one by one. If unset, the ward keeps its board only if its bed counts are
     /// unchanged.
-    #[level(BedBoards)]
-    pub board: AddedField<Prehashed<Board>>,
+    #[added(BedBoards)]
+    pub board: Option<Prehashed<Board>>,
 }
 
 impl Report {
@@ -59,7 +59,7 @@ impl Report {
         if self.sequence > REPORT_SEQUENCE_MAX {
             return Err(Rejection::OutOfBounds { bound: Limit::ReportSequence });
         }
-        if self.board.0.as_ref().is_some_and(|board| board.beds.len() > BOARD_BEDS_MAX) {
+        if self.board.as_ref().is_some_and(|board| board.beds.len() > BOARD_BEDS_MAX) {
             return Err(Rejection::OutOfBounds { bound: Limit::Beds });
         }
         if let Some(last) = ward.report.as_ref().filter(|s| s.sequence >= self.sequence) {
@@ -67,7 +67,7 @@ impl Report {
         }
         let beds = self.validate_counts()?;
         self.check_watermark(ward)?;
-        if let Some(counted) = self.counted.0 {
+        if let Some(counted) = self.counted {
             Count::Numbered { available: self.available }.check_time(context, ward, counted)?;
         }
         Ok(self.store(context, beds))
@@ -144,14 +144,14 @@ impl Report {
             // previous day's.
             let repeats = ward.current_report().is_some_and(|last| last.has_same_counts(&report));
             let default_time = if repeats { ward.last_counted() } else { moment };
-            let counted = self.counted.0.map_or(default_time, |counted| counted.min(moment));
+            let counted = self.counted.map_or(default_time, |counted| counted.min(moment));
             ward.last_heard = if repeats { ward.last_heard.max(counted) } else { counted };
-            ward.counted = AddedField(records_count_time.then_some(counted));
+            ward.counted = records_count_time.then_some(counted);
             if orders_counts {
-                ward.note_stated_time(self.counted.0);
+                ward.note_stated_time(self.counted);
             }
             let last_counts = ward.report.as_ref().map(|last| (last.beds, last.available));
-            if self.board.0.is_some() || last_counts != Some((self.beds, self.available)) {
+            if self.board.is_some() || last_counts != Some((self.beds, self.available)) {
                 ward.board = self.board.clone();
             }
             ward.report = Some(report);
@@ -162,10 +162,10 @@ impl Report {
             ward.awaiting_return.clear();
             ward.unaccounted.0 = ward.count_unreported_commitments();
             let contradicted = ward.count_contradictions(|id| commitments.get(id.0));
-            ward.contradicted = AddedField((contradicted > 0).then_some(contradicted));
+            ward.contradicted = (contradicted > 0).then_some(contradicted);
             let now = (ward.available(), ward.overcommitted_beds());
             if now != before && now.0 > 0 {
-                ward.placed_through = AddedField(Some(ward.last_number));
+                ward.placed_through = Some(ward.last_number);
             }
             (before, now)
         });
@@ -192,7 +192,7 @@ impl Report {
             available: self.available,
             accounted_through: self.accounted_through,
             exceptions: self.exceptions.iter().copied().collect(),
-            reported_through: AddedField(None),
+            reported_through: None,
         }
     }
 

@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::limits::REQUEST_SKEW_SECONDS_MAX;
-use crate::model::{AddedField, Commitment, CommitmentId, Feature, Moment, Place, Status};
+use crate::model::{Commitment, CommitmentId, Feature, Moment, Place, Status};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::{ApplyContext, State};
@@ -14,15 +14,15 @@ pub struct Arrive {
     /// The booking.
     pub commitment: CommitmentId,
     /// When the patient arrived at a bed, if staff record it afterwards.
-    #[level(ArrivalTimes)]
-    pub time: AddedField<Moment>,
+    #[added(ArrivalTimes)]
+    pub time: Option<Moment>,
 }
 
 impl Arrive {
     /// Creates the arrival of a patient who has just come.
     #[must_use]
     pub const fn now(commitment: CommitmentId) -> Self {
-        Self { commitment, time: AddedField(None) }
+        Self { commitment, time: None }
     }
 
     /// Rejections, in order: those of [`ApplyContext::active_booking`], [`Rejection::TooEarly`],
@@ -62,8 +62,8 @@ impl Arrive {
             booking.status = Status::Arrived;
             booking.overdue = false;
             if records_arrival_time {
-                booking.extras_mut().arrived = AddedField(Some(moment));
-                booking.extras_mut().insurer = AddedField(insurer);
+                booking.extras_mut().arrived = Some(moment);
+                booking.extras_mut().insurer = insurer;
             }
         });
         let facility = context.locate_place(booking.place).1;
@@ -71,8 +71,7 @@ impl Arrive {
         let crossing = context.crossing(self.commitment);
         let is_lacking = context.state.level.supports(Feature::ReportFacts)
             && context.state.lacks_capability_for(commitment);
-        let lacks_capability = AddedField(is_lacking.then_some(true));
-        let time = AddedField(time);
+        let lacks_capability = is_lacking.then_some(true);
         let arrived = EventKind::Arrived { commitment, crossing, lacks_capability, time };
         context.emit(Some(facility), arrived);
         context.on_arrival(commitment, time);
@@ -85,7 +84,7 @@ impl Arrive {
     /// Returns the stated time, which must be between the bed's booking or agreement and `now`. A
     /// clerk's clock may be a little off.
     fn checked_time(&self, booking: &Commitment, now: Moment) -> Result<Option<Moment>, Rejection> {
-        let Some(time) = self.time.0 else { return Ok(None) };
+        let Some(time) = self.time else { return Ok(None) };
         let earliest = booking.agreed().map_or(booking.granted, |it| it.min(booking.granted));
         let is_possible = matches!(booking.place, Place::Bed(_))
             && time.plus_seconds(REQUEST_SKEW_SECONDS_MAX) >= earliest

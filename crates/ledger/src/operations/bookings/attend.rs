@@ -17,7 +17,7 @@ impl Attend {
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let booking = context.upcoming_appointment(self.commitment)?;
 
-        if booking.extras().attendance_confirmed_at.0.is_none() {
+        if booking.extras().attendance_confirmed_at.is_none() {
             context.apply_schedule_event(ScheduleEvent::Attending { commitment: self.commitment });
         }
         Ok(Done::Empty)

@@ -2,8 +2,8 @@
 
 use crate::limits::{CANDIDATES_MAX, PENDING_VISIT_SECONDS_MAX, SERIES_VISITS_MAX};
 use crate::model::{
-    AddedField, Booker, CommitmentId, Feature, Moment, PendingSeries, PersonId, Place, Role,
-    SeriesOptions, Service, ServiceId, SlotId, VisitFlags, VisitOptions,
+    Booker, CommitmentId, Feature, Moment, PendingSeries, PersonId, Place, Role, SeriesOptions,
+    Service, ServiceId, SlotId, VisitFlags, VisitOptions,
 };
 use crate::operations::{Hold, HoldOrBook};
 use crate::state::{ApplyContext, State};
@@ -25,11 +25,11 @@ pub struct BookSeries {
     pub best_effort: bool,
     /// The staff number of the preferred practitioner, used if several practitioners have a slot at
     /// the time of a visit.
-    #[level(PractitionerResources)]
-    pub practitioner: AddedField<u32>,
+    #[added(PractitionerResources)]
+    pub practitioner: Option<u32>,
     /// The options of staff.
-    #[level(PendingVisits)]
-    pub options: AddedField<SeriesOptions>,
+    #[added(PendingVisits)]
+    pub options: Option<SeriesOptions>,
 }
 
 impl BookSeries {
@@ -40,7 +40,7 @@ impl BookSeries {
     /// conflicts with another booking, or any other rejection of a [`Hold`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let service = context.state.require_open_clinic(self.service)?;
-        if self.options.0.is_some() && context.author.is_none_or(|it| it.role == Role::Citizen) {
+        if self.options.is_some() && context.author.is_none_or(|it| it.role == Role::Citizen) {
             return Err(Rejection::RoleMissing);
         }
         if service.intake.needs_order_from(context.booker()) {
@@ -50,7 +50,7 @@ impl BookSeries {
             return Err(Rejection::OutOfBounds { bound: Limit::Visits });
         }
         if let Some(person) = self.person
-            && self.options.0.is_some_and(|options| options.reject_second_visit)
+            && self.options.is_some_and(|options| options.reject_second_visit)
         {
             let start = self.starts[0];
             context.state.check_no_second_visit(self.service, start, person, context.moment)?;
@@ -77,9 +77,9 @@ impl BookSeries {
             let visit = SeriesVisit {
                 service: self.service,
                 person: self.person,
-                practitioner: self.practitioner.0,
+                practitioner: self.practitioner,
                 is_follow_up: index > 0,
-                silent: self.options.0.is_some_and(|options| options.silent),
+                silent: self.options.is_some_and(|options| options.silent),
             };
             match visit.book(context, starts) {
                 Ok(_) => booked |= 1 << index,
@@ -117,7 +117,7 @@ impl BookSeries {
         series: CommitmentId,
     ) -> Result<Option<PendingSeries>, Rejection> {
         let (Some(options), Some(person), Some(author)) =
-            (self.options.0, self.person, context.author)
+            (self.options, self.person, context.author)
         else {
             return Ok(None);
         };
@@ -130,9 +130,9 @@ impl BookSeries {
             series,
             service: self.service,
             facility: context.state.require_open_clinic(self.service)?.facility,
-            practitioner: self.practitioner.0,
+            practitioner: self.practitioner,
             author,
-            origin: context.caller.facility.0,
+            origin: context.caller.facility,
             silent: options.silent,
             starts: Vec::new(),
             unbooked: Vec::new(),
@@ -168,8 +168,7 @@ impl SeriesVisit {
         }
 
         let flags = VisitFlags { silent: self.silent, ..VisitFlags::default() };
-        let visit =
-            AddedField(self.silent.then(|| Arc::new(VisitOptions { flags, ..Default::default() })));
+        let visit = self.silent.then(|| Arc::new(VisitOptions { flags, ..Default::default() }));
         let hold = Hold { visit, ..Hold::with_defaults(candidates, HoldOrBook::Book, self.person) };
         Ok(hold.grant_with_booker(booker, context, None)?.first)
     }
@@ -178,7 +177,7 @@ impl SeriesVisit {
 impl State {
     /// Whether a service's schedule has yet to open the slots at this time.
     pub(super) fn is_beyond_horizon(&self, service: ServiceId, start: Moment) -> bool {
-        let timetable = self.services.get(service.0.into()).and_then(|it| it.timetable.0.as_ref());
+        let timetable = self.services.get(service.0.into()).and_then(|it| it.timetable.as_ref());
         timetable.is_some_and(|timetable| start >= timetable.horizon.until)
     }
 }

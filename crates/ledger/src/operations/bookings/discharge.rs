@@ -1,7 +1,7 @@
 //! Discharge a patient.
 
 use crate::limits::REQUEST_SKEW_SECONDS_MAX;
-use crate::model::{AddedField, Commitment, CommitmentId, Ending, Moment, Place};
+use crate::model::{Commitment, CommitmentId, Ending, Moment, Place};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
@@ -12,15 +12,15 @@ pub struct Discharge {
     /// The booking.
     pub commitment: CommitmentId,
     /// When the patient left, if staff record it afterwards.
-    #[level(DischargeTimes)]
-    pub time: AddedField<Moment>,
+    #[added(DischargeTimes)]
+    pub time: Option<Moment>,
 }
 
 impl Discharge {
     /// Creates the discharge of a patient who has just left.
     #[must_use]
     pub const fn now(commitment: CommitmentId) -> Self {
-        Self { commitment, time: AddedField(None) }
+        Self { commitment, time: None }
     }
 
     /// Rejections, in order: those of [`ApplyContext::active_booking`], [`Rejection::WrongKind`],
@@ -37,7 +37,7 @@ impl Discharge {
     /// Returns the stated time, which must be between the arrival and `now`. A clerk's clock may
     /// be a little off.
     fn checked_time(&self, booking: &Commitment, now: Moment) -> Result<Option<Moment>, Rejection> {
-        let Some(time) = self.time.0 else { return Ok(None) };
+        let Some(time) = self.time else { return Ok(None) };
         let arrived = booking.arrived().unwrap_or(booking.granted);
         if time.plus_seconds(REQUEST_SKEW_SECONDS_MAX) < arrived
             || time > now.plus_seconds(REQUEST_SKEW_SECONDS_MAX)

@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::limits::{HOLD_ITEMS_MAX, HOLD_SECONDS_MAX, HOLD_SECONDS_MIN};
-use crate::model::{Action, AddedField, CommitmentId, Revision};
+use crate::model::{Action, CommitmentId, Revision};
 use crate::outcome::{Done, Granted};
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
@@ -49,8 +49,7 @@ impl Extend {
                 unreachable!("all members of a group must exist")
             };
             let facility = context.locate_place(held.place).1;
-            let extended =
-                EventKind::Extended { commitment: member, deadline, is_booking: AddedField(None) };
+            let extended = EventKind::Extended { commitment: member, deadline, is_booking: None };
             context.emit(Some(facility), extended);
         }
         let first = first.unwrap_or(self.commitment);

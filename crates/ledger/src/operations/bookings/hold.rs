@@ -7,9 +7,9 @@ use crate::limits::{
     HOLD_SECONDS_MAX, HOLD_SECONDS_MIN, REASON_BYTES_MAX, ROUTINE_OFFER_SECONDS_MAX,
 };
 use crate::model::{
-    Action, AddedField, Author, Basis, BasisKind, Booker, Case, Commitment, CommitmentExtras,
-    CommitmentId, Feature, GroupPosition, InitialSummary, Moment, PackedExtras, PersonId, Place,
-    QueuePriority, Referral, ReferralId, Role, Status, Text, Triage, VisitOptions,
+    Action, Author, Basis, BasisKind, Booker, Case, Commitment, CommitmentExtras, CommitmentId,
+    Feature, GroupPosition, InitialSummary, Moment, PackedExtras, PersonId, Place, QueuePriority,
+    Referral, ReferralId, Role, Status, Text, Triage, VisitOptions,
 };
 use crate::outcome::{Done, Granted};
 use crate::rejection::Rejection;
@@ -46,19 +46,19 @@ pub struct Hold {
     /// legal basis.
     pub request_consent: bool,
     /// Whether to allow a conflict with the patient's existing bookings.
-    #[level(PatientConflicts)]
-    pub allow_conflict: AddedField<bool>,
+    #[added(PatientConflicts)]
+    pub allow_conflict: Option<bool>,
     /// The reason for granting the places even without free capacity; `None` requires capacity.
     pub overcapacity: Option<Text<REASON_BYTES_MAX>>,
     /// When staff agreed this transfer, if they enter it afterwards.
-    #[level(DirectTransfers)]
-    pub agreed: AddedField<Moment>,
+    #[added(DirectTransfers)]
+    pub agreed: Option<Moment>,
     /// The summary for the receiving facility.
-    #[level(InitialSummaries)]
-    pub summary: AddedField<Arc<InitialSummary>>,
+    #[added(InitialSummaries)]
+    pub summary: Option<Arc<InitialSummary>>,
     /// The options of a facility that takes its own slots.
-    #[level(Reception)]
-    pub visit: AddedField<Arc<VisitOptions>>,
+    #[added(Reception)]
+    pub visit: Option<Arc<VisitOptions>>,
 }
 
 /// One requested place, given as a list of alternatives.
@@ -125,11 +125,11 @@ impl Hold {
             person,
             triage: None,
             request_consent: false,
-            allow_conflict: AddedField(None),
+            allow_conflict: None,
             overcapacity: None,
-            agreed: AddedField(None),
-            visit: AddedField(None),
-            summary: AddedField(None),
+            agreed: None,
+            visit: None,
+            summary: None,
         }
     }
 
@@ -154,7 +154,7 @@ impl Hold {
         for item in &self.items {
             context.check_doctors_order(&item.candidates, None)?;
         }
-        let granted = match self.visit.0.as_deref() {
+        let granted = match self.visit.as_deref() {
             Some(options) => self.grant_visit(context, options)?,
             None => self.grant(context, None)?,
         };
@@ -213,7 +213,7 @@ impl Hold {
                 let place = item.candidates[usize::from(choice)];
                 self.check_no_second_bed(context, place)?;
                 if let Some(person) = person
-                    && self.visit.0.as_ref().is_some_and(|options| options.reject_second_visit)
+                    && self.visit.as_ref().is_some_and(|options| options.reject_second_visit)
                 {
                     let service = context.state.service_id_of(place)?;
                     let start = context.state.slot_start_of(place);
@@ -323,7 +323,7 @@ impl Hold {
         // Skip the check for conflicting bookings for a referral, since an admitted patient may be
         // referred elsewhere. Also skip it for red triage, or if the caller allows conflicts.
         let conflict_allowed =
-            self.allow_conflict.0 == Some(true) || self.triage == Some(Triage::Red);
+            self.allow_conflict == Some(true) || self.triage == Some(Triage::Red);
         let checked_person =
             if referral.is_none() && !conflict_allowed { self.person } else { None };
         let mut booked =
@@ -408,7 +408,7 @@ impl Hold {
         };
         context.state.level.supports(Feature::ExternalAppointments)
             && self.terms == HoldOrBook::Book
-            && self.allow_conflict.0 == Some(true)
+            && self.allow_conflict == Some(true)
             && context.author.is_some_and(|author| author.role == Role::Facility)
             && self.items.iter().all(|item| item.candidates.iter().all(is_own_slot))
     }
@@ -508,10 +508,10 @@ impl Hold {
         let mut extras =
             CommitmentExtras { basis, overcapacity, referral, ..CommitmentExtras::default() };
         if referral.is_none() && matches!(place, Place::Bed(_)) {
-            extras.sender = AddedField(context.sending_facility());
+            extras.sender = context.sending_facility();
             extras.agreed = self.agreed;
         }
-        if let Some(options) = &self.visit.0 {
+        if let Some(options) = &self.visit {
             let mut flags = options.flags;
             flags.promised.take_if(|time| *time == context.state.slot_start_of(place));
             extras.visit = flags.to_field();

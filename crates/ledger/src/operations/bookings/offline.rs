@@ -12,7 +12,7 @@ use crate::limits::{
     REASON_BYTES_MAX,
 };
 use crate::model::{
-    AddedField, BedCount, CommitmentId, Ending, FacilityId, OfflineEntry, OfflineKind,
+    BedCount, CommitmentId, Ending, FacilityId, OfflineEntry, OfflineKind,
     OfflineProblem as Problem, OfflineRecord, PersonId, Place, ServiceId, Status, Text, VisitFlags,
     VisitOptions,
 };
@@ -142,7 +142,7 @@ impl RecordOfflineEntry {
         let flags = VisitFlags { walk_in: true, ..VisitFlags::default() };
         let options = VisitOptions { flags, overbook: true, reject_second_visit: true };
         let hold = Hold {
-            visit: AddedField(Some(Arc::new(options))),
+            visit: Some(Arc::new(options)),
             ..Hold::with_defaults(self.slots.clone(), HoldOrBook::Book, Some(person))
         };
         let first_event = context.events.len();
@@ -150,7 +150,7 @@ impl RecordOfflineEntry {
         hold.apply(context).map_err(|rejection| problem_of(&rejection))?;
 
         // A walk-in's booking includes their arrival, which it dates now.
-        let arrived = AddedField(Some(self.entry.time));
+        let arrived = Some(self.entry.time);
         context.state.commitments.update(booking.0, |it| it.extras_mut().arrived = arrived);
         for event in &mut context.events[first_event..] {
             if let EventKind::Arrived { time, .. } = &mut event.kind {

@@ -1,7 +1,7 @@
 //! Book the pending visits of series when their days open, or give them up.
 
 use super::book_series::SeriesVisit;
-use crate::model::{AddedField, CallerContext, CommitmentId, Moment, PendingSeries, ServiceId};
+use crate::model::{CallerContext, CommitmentId, Moment, PendingSeries, ServiceId};
 use crate::state::ApplyContext;
 use crate::{Done, Rejection, ScheduleEvent};
 use alloc::vec::Vec;
@@ -55,8 +55,7 @@ impl ApplyContext<'_> {
         let own = (self.author, self.caller);
         for series in due {
             self.author = Some(series.author);
-            self.caller =
-                CallerContext { facility: AddedField(series.origin), ..CallerContext::NONE };
+            self.caller = CallerContext { facility: series.origin, ..CallerContext::NONE };
             self.book_open_days(series);
         }
         (self.author, self.caller) = own;

@@ -91,7 +91,7 @@ impl Transfer {
             if options.keep_arrival && booking.status == Status::Arrived && stays {
                 Arrive::now(granted.first).apply(context)?;
                 context.state.commitments.update(granted.first.0, |moved| {
-                    moved.extras_mut().arrived.0 = booking.arrived();
+                    moved.extras_mut().arrived = booking.arrived();
                 });
             }
             Ok(granted)

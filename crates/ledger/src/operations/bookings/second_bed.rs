@@ -28,7 +28,7 @@ impl Hold {
         &self,
         context: &ApplyContext<'_>,
     ) -> Result<(), Rejection> {
-        match (self.agreed.0, self.person) {
+        match (self.agreed, self.person) {
             (Some(_), Some(person)) => check_no_own_referral(context, person, |_| true),
             _ => Ok(()),
         }
@@ -42,7 +42,7 @@ impl Hold {
     ) -> Result<(), Rejection> {
         let state = &*context.state;
         let (Place::Bed(_), Some(person)) = (place, self.person) else { return Ok(()) };
-        if self.allow_conflict.0 == Some(true) || !state.level.supports(Feature::DirectTransfers) {
+        if self.allow_conflict == Some(true) || !state.level.supports(Feature::DirectTransfers) {
             return Ok(());
         }
 
@@ -58,8 +58,8 @@ impl Hold {
         let may_repeat = is_booking && !state.level.supports(Feature::OneBed);
         let is_repeated = |bed: &Commitment| match (bed.place, bed.status) {
             (Place::Slot(_), _) => false,
-            (_, Status::Held) => self.agreed.0.is_some() && bed.deadline > context.moment,
-            _ if self.agreed.0.is_some() => true,
+            (_, Status::Held) => self.agreed.is_some() && bed.deadline > context.moment,
+            _ if self.agreed.is_some() => true,
             _ if may_repeat && bed.referral().is_none() && bed.author == context.author => false,
             _ if bed.place == place => true,
             (other, status) => {
@@ -115,7 +115,7 @@ impl Hold {
         first: CommitmentId,
     ) {
         let Some(area) = area_of(context, place) else { return };
-        if !self.books_emergency(context) || self.allow_conflict.0 == Some(true) {
+        if !self.books_emergency(context) || self.allow_conflict == Some(true) {
             return;
         }
 
@@ -148,7 +148,7 @@ impl Hold {
                 && context.is_sender(Some(referral.author), referral.origin)
         });
         let bookings = state
-            .awaited_direct_beds(person, context.caller.facility.0)
+            .awaited_direct_beds(person, context.caller.facility)
             .into_iter()
             .filter(|(_, bed, other)| *other != area && context.is_sender(bed.author, bed.sender()))
             .map(|(id, _, other)| (id, other));
@@ -163,7 +163,7 @@ impl Hold {
         };
         let state = &*context.state;
         if self.terms != HoldOrBook::Book
-            || self.allow_conflict.0 == Some(true)
+            || self.allow_conflict == Some(true)
             || !state.level.supports(Feature::DirectTransfers)
         {
             return;

@@ -53,7 +53,7 @@ impl SetModality {
         id: CommitmentId,
     ) -> Result<Option<Basis>, Rejection> {
         let mut changed = context.state.find_commitment(id)?.clone();
-        changed.extras_mut().modality.0 = Some(self.modality);
+        changed.extras_mut().modality = Some(self.modality);
         let current = changed.effective_basis().copied();
 
         let result = context.check_basis(id, &changed, Action::Book, current, None);

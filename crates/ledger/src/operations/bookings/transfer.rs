@@ -5,9 +5,9 @@ use crate::digest::{Digester, Digestible};
 use crate::limit_kind::Limit;
 use crate::limits::{ARRIVAL_SECONDS_MAX, CANDIDATES_MAX, HOLD_ITEMS_MAX, REASON_BYTES_MAX};
 use crate::model::{
-    Action, AddedField, Basis, BasisKind, Booker, Commitment, CommitmentExtras, CommitmentId,
-    Ending, Feature, GroupPosition, MoveOptions, PackedExtras, Place, QueuePriority,
-    RankedCandidate, Status, Text, Triage,
+    Action, Basis, BasisKind, Booker, Commitment, CommitmentExtras, CommitmentId, Ending, Feature,
+    GroupPosition, MoveOptions, PackedExtras, Place, QueuePriority, RankedCandidate, Status, Text,
+    Triage,
 };
 use crate::outcome::{Done, Granted};
 use crate::rejection::Rejection;
@@ -26,11 +26,11 @@ pub struct Transfer {
     /// If the new place is a bed, how many seconds the patient has to arrive; 0 for the default.
     pub arrival_seconds: u32,
     /// For a referral's bed: the trips to the candidate wards.
-    #[level(TransferTravel)]
-    pub routes: AddedField<Routes>,
+    #[added(TransferTravel)]
+    pub routes: Option<Routes>,
     /// The options of a facility that moves a visit. Slots that move together ignore them.
-    #[level(Reception)]
-    pub options: AddedField<MoveOptions>,
+    #[added(Reception)]
+    pub options: Option<MoveOptions>,
 }
 
 /// The router's evaluation of a transfer's wards. It is excluded from the request's hash, because
@@ -81,7 +81,7 @@ impl Transfer {
         let vacated = booking.place;
         let person = booking.person;
         let is_single = booking.series().is_none();
-        let moved = match self.options.0 {
+        let moved = match self.options {
             Some(options) => self.move_visit(context, &booking, options),
             None => self.move_single_booking(context, booking, context.booker(), None),
         };
@@ -103,7 +103,7 @@ impl Transfer {
     }
 
     fn record_route(&self, context: &mut ApplyContext<'_>, booking: &Commitment, place: Place) {
-        let mut rows = self.routes.0.iter().flat_map(|routes| &routes.rows);
+        let mut rows = self.routes.iter().flat_map(|routes| &routes.rows);
         let Some(row) = rows.find(|row| Place::Bed(row.service) == place) else { return };
         let Some(id) = booking.referral() else { return };
 
@@ -188,9 +188,9 @@ impl Transfer {
         let extras = CommitmentExtras {
             basis,
             overcapacity: overcapacity.or_else(|| context.state.overbooking_reason(place)),
-            sender: AddedField(booking.sender()),
-            agreed: AddedField(booking.agreed()),
-            corrected_age: AddedField(booking.corrected_age()),
+            sender: booking.sender(),
+            agreed: booking.agreed(),
+            corrected_age: booking.corrected_age(),
             ..CommitmentExtras::default()
         };
         // The new place is taken before the old one is released, so a transfer within a full ward

@@ -1,7 +1,7 @@
 //! Move a visit and the later visits of its series.
 
 use super::book_series::{free_slots_at, is_unavailable};
-use crate::model::{AddedField, Booker, CommitmentId, Horizon, Moment, PendingSeries, Place};
+use crate::model::{Booker, CommitmentId, Horizon, Moment, PendingSeries, Place};
 use crate::operations::Transfer;
 use crate::state::{ApplyContext, State};
 use crate::{Done, Rejection};
@@ -28,7 +28,7 @@ impl TransferSeries {
         let to = self.place;
         let service = context.state.service_id_of(to)?;
         let clinic = context.state.require_open_clinic(service)?;
-        let horizon = clinic.timetable.0.as_ref().map(|timetable| timetable.horizon.clone());
+        let horizon = clinic.timetable.as_ref().map(|timetable| timetable.horizon.clone());
         let clock = LocalTime(horizon.unwrap_or_default());
         let places = visits
             .iter()
@@ -60,8 +60,8 @@ impl TransferSeries {
                     commitment: visits[index],
                     candidates,
                     arrival_seconds: 0,
-                    routes: AddedField(None),
-                    options: AddedField(None),
+                    routes: None,
+                    options: None,
                 };
                 let booking = context.state.find_commitment(visits[index])?.clone();
                 transfer.move_single_booking(context, booking, booker, None).map_err(

@@ -9,8 +9,8 @@ use crate::limits::{
     ATTACHMENTS_PER_REFERRAL_MAX,
 };
 use crate::model::{
-    AddedField, Attachment, AttachmentId, AttachmentParent, Basis, BasisKind, Encrypted,
-    FacilityId, Fingerprint, Moment, PersonId, Purpose, ReferralId, Sealed, StoredFile,
+    Attachment, AttachmentId, AttachmentParent, Basis, BasisKind, Encrypted, FacilityId,
+    Fingerprint, Moment, PersonId, Purpose, ReferralId, Sealed, StoredFile,
 };
 use crate::state::{ApplyContext, State};
 use crate::{CareChange, CareEvent, Done, Ledger, Limit, Rejection};
@@ -118,7 +118,7 @@ impl AddAttachment {
             uploaded: now,
             deadline: now.plus_seconds(seconds),
             uploader: context.author,
-            notice: if release { context.new_result_notice() } else { AddedField(None) },
+            notice: if release { context.new_result_notice() } else { None },
         };
         let id = context.state.care_mut().attachments.next_id();
         context.emit_attachment(CareChange::AttachmentAdded, id, &attachment, basis);

@@ -5,9 +5,8 @@ use crate::limits::{
     DOCUMENT_REQUESTS_PER_PERSON_MAX, TOTAL_ENVELOPE_BYTES_MAX,
 };
 use crate::model::{
-    AddedField, AttachmentParent, Basis, DocumentId, DocumentReader, DocumentRequest,
-    DocumentRequestId, DocumentSource, Envelope, EnvelopeKey, FacilityId, Feature, Fingerprint,
-    PersonId, Sealed,
+    AttachmentParent, Basis, DocumentId, DocumentReader, DocumentRequest, DocumentRequestId,
+    DocumentSource, Envelope, EnvelopeKey, FacilityId, Feature, Fingerprint, PersonId, Sealed,
 };
 use crate::state::{ApplyContext, State};
 use crate::{CareChange, Done, Limit, Rejection};
@@ -26,8 +25,8 @@ pub struct RequestDocument {
     /// The facility that needs it.
     pub reader: FacilityId,
     /// Whether the cluster has a document store, in which case the reader needs no key.
-    #[level(Attachments)]
-    pub has_store: AddedField<bool>,
+    #[added(Attachments)]
+    pub has_store: Option<bool>,
 }
 
 impl RequestDocument {
@@ -54,10 +53,10 @@ impl RequestDocument {
             deadline: now.plus_seconds(DOCUMENT_REQUEST_SECONDS),
             declined: false,
             envelope: None,
-            history: AddedField(None),
+            history: None,
         };
         let basis = state.request_basis(&request, now)?;
-        if self.has_store.0 != Some(true) {
+        if self.has_store != Some(true) {
             state.reader_keys(self.reader)?;
         }
         if state.level.supports(Feature::DependentRecords) {

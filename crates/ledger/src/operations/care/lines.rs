@@ -4,8 +4,8 @@ use crate::limits::{
     CANDIDATES_MAX, FOLIO_BYTES_MAX, LINE_DAYS_MAX, LINE_PACKS_MAX, LINES_MAX, LINES_PER_PERSON_MAX,
 };
 use crate::model::{
-    Action, AddedField, Audience, Basis, Day, FacilityId, LineId, LineStatus, MedicineId, Moment,
-    Notice, NoticeFollowUp, PersonId, PrescriptionLine, Text,
+    Action, Audience, Basis, Day, FacilityId, LineId, LineStatus, MedicineId, Moment, Notice,
+    NoticeFollowUp, PersonId, PrescriptionLine, Text,
 };
 use crate::state::ApplyContext;
 use crate::{CareChange, CareEvent, Done, Limit, Rejection};
@@ -94,8 +94,8 @@ impl EnterLine {
             paused_until: Moment::ZERO,
             notice: Notice::None,
             notices: same.map_or(0, |(_, old)| old.notices),
-            audience: AddedField(revoked.is_some().then_some(Audience { revoked, media: 0 })),
-            follow_up: AddedField(None),
+            audience: revoked.is_some().then_some(Audience { revoked, media: 0 }),
+            follow_up: None,
         };
         let care = context.state.care_mut();
         let id = same.map_or_else(|| care.lines.next_id(), |(id, _)| *id);
@@ -205,31 +205,31 @@ pub struct RecordLineNotice {
     /// Whether a channel accepted the message.
     pub delivered: bool,
     /// The recipient. For another recipient, the result of a repeated message replaces the last.
-    #[level(LinkRevocation)]
-    pub audience: AddedField<Audience>,
+    #[added(LinkRevocation)]
+    pub audience: Option<Audience>,
     /// Whether the channel has yet to report that the message reached the phone.
-    #[level(MedicineCalls)]
-    pub awaits_receipt: AddedField<bool>,
+    #[added(MedicineCalls)]
+    pub awaits_receipt: Option<bool>,
 }
 
 impl RecordLineNotice {
     /// Rejections: [`Rejection::UnknownLine`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let recorded = context.update_line(self.line, |line| {
-            let is_repeated = self.audience.0.is_some() && self.audience != line.audience;
+            let is_repeated = self.audience.is_some() && self.audience != line.audience;
             // A receipt can report an accepted message as undelivered.
             let has_bounced =
-                self.audience.0.is_some() && !self.delivered && line.notice == Notice::Delivered;
+                self.audience.is_some() && !self.delivered && line.notice == Notice::Delivered;
             if line.notices == self.number
                 && (line.notice == Notice::Pending || is_repeated || has_bounced)
             {
-                line.audience = self.audience.or(&line.audience);
+                line.audience = self.audience.or(line.audience);
                 line.notice = if self.delivered { Notice::Delivered } else { Notice::Failed };
             }
             if line.notices == self.number
-                && let Some(awaits_receipt) = self.awaits_receipt.0
+                && let Some(awaits_receipt) = self.awaits_receipt
             {
-                line.follow_up.0 = Some(NoticeFollowUp { awaits_receipt, ..line.follow_up() });
+                line.follow_up = Some(NoticeFollowUp { awaits_receipt, ..line.follow_up() });
             }
         });
         recorded.map(|()| Done::Empty).ok_or(Rejection::UnknownLine)

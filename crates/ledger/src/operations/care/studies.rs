@@ -4,8 +4,8 @@ use crate::limits::{
     RESULT_SECONDS_MAX, STUDIES_MAX, STUDIES_PER_PERSON_MAX, STUDY_REVIEW_SECONDS,
 };
 use crate::model::{
-    AddedField, CommitmentId, FacilityId, Moment, PersonId, Place, Role, ServiceKind, Specialty,
-    Status, Study, StudyId, StudyOrder,
+    CommitmentId, FacilityId, Moment, PersonId, Place, Role, ServiceKind, Specialty, Status, Study,
+    StudyId, StudyOrder,
 };
 use crate::operations::{CancelVisit, Hold, HoldOrBook, Transfer};
 use crate::state::{ApplyContext, State};
@@ -29,12 +29,12 @@ pub struct BookStudy {
     /// declined: a new study then repeats it, so that the two results cannot be confused.
     pub replaces: Option<StudyId>,
     /// What to examine and why; unset to keep the replaced study's order.
-    #[level(StudyOrders)]
-    pub order: AddedField<Arc<StudyOrder>>,
+    #[added(StudyOrders)]
+    pub order: Option<Arc<StudyOrder>>,
     /// Set if no consultation needs the result, which then goes to the caller's facility, or to the
     /// replaced study's. That study's consultation stays booked.
-    #[level(StudiesWithoutVisit)]
-    pub without_visit: AddedField<bool>,
+    #[added(StudiesWithoutVisit)]
+    pub without_visit: Option<bool>,
 }
 
 impl BookStudy {
@@ -46,7 +46,7 @@ impl BookStudy {
     /// [`Rejection::NotAStudy`], [`Rejection::StudyTooLate`], [`Rejection::SlotTwice`] if the slot
     /// belongs to another study, then those of booking or moving the consultation and the study.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        if self.order.0.is_some() && context.author.is_some_and(|it| it.role == Role::Citizen) {
+        if self.order.is_some() && context.author.is_some_and(|it| it.role == Role::Citizen) {
             return Err(Rejection::RoleMissing);
         }
         if self.result_seconds > RESULT_SECONDS_MAX {
@@ -59,7 +59,7 @@ impl BookStudy {
         let (place, repeated) = match (self.study, completed) {
             (Some(place), None) => (place, None),
             (Some(place), Some((id, old))) if state.is_study_repeatable(&old) => (place, Some(id)),
-            (None, Some((id, old))) if self.order.0.is_none() && self.has_visit() => {
+            (None, Some((id, old))) if self.order.is_none() && self.has_visit() => {
                 return self.move_visit(context, person, id, old);
             }
             (_, Some(_)) => return Err(Rejection::StudyCompleted),
@@ -102,9 +102,9 @@ impl BookStudy {
             context.evict_study(*id);
         }
         let id = kept_id.unwrap_or_else(|| context.state.care_mut().studies.next_id());
-        let order = AddedField(self.order.0.clone().or_else(|| old.as_ref()?.order.0.clone()));
+        let order = self.order.clone().or_else(|| old.as_ref()?.order.clone());
         let (author, origin) =
-            old.map_or((context.author, context.caller.facility.0), |old| (old.author, old.origin));
+            old.map_or((context.author, context.caller.facility), |old| (old.author, old.origin));
         let study = Study {
             person,
             specialty,
@@ -117,10 +117,8 @@ impl BookStudy {
             origin,
             result: None,
             deadline: context.moment.plus_seconds(STUDY_REVIEW_SECONDS),
-            visit_service: AddedField(
-                context.state.visit_service(self.visit).0.filter(|_| self.has_visit()),
-            ),
-            cancelled: AddedField(None),
+            visit_service: context.state.visit_service(self.visit).filter(|_| self.has_visit()),
+            cancelled: None,
             order,
         };
         context.state.care_mut().studies.put(id, Some(study));
@@ -131,7 +129,7 @@ impl BookStudy {
     /// Whether a consultation needs the result.
     #[must_use]
     pub fn has_visit(&self) -> bool {
-        self.without_visit.0 != Some(true)
+        self.without_visit != Some(true)
     }
 
     /// Returns the kind of study, its facility, and the facility that receives its result.
@@ -147,7 +145,7 @@ impl BookStudy {
         let orderer = match old {
             _ if self.has_visit() => self.check_visit(state)?,
             Some(old) if is_staff || old.consultation().is_none() => old.orderer,
-            _ => context.caller.facility.0.filter(|_| is_staff).ok_or(Rejection::RoleMissing)?,
+            _ => context.caller.facility.filter(|_| is_staff).ok_or(Rejection::RoleMissing)?,
         };
         let specialty = match (service.profile.kind, place) {
             (ServiceKind::Outpatient(specialty), Place::Slot(_)) if specialty.is_study() => {
@@ -214,7 +212,7 @@ impl CancelStudy {
             .studies
             .get(self.study)
             .cloned()
-            .filter(|it| it.cancelled.0.is_none())
+            .filter(|it| it.cancelled.is_none())
             .ok_or(Rejection::UnknownStudy)?;
         if study.result.is_some() && !context.state.is_study_repeatable(&study) {
             return Err(Rejection::StudyCompleted);
@@ -265,8 +263,8 @@ impl ApplyContext<'_> {
                 commitment,
                 candidates: vec![place],
                 arrival_seconds: 0,
-                routes: AddedField(None),
-                options: AddedField(None),
+                routes: None,
+                options: None,
             }
             .apply(self)?,
             None => Hold::with_defaults(vec![place], HoldOrBook::Book, Some(person)).apply(self)?,

@@ -1,8 +1,6 @@
 //! Edit a facility's telephone, address or capabilities.
 
-use crate::model::{
-    AddedField, EditedFields, ExpectedRevision, FacilityEdit, FacilityId, FacilityProfile,
-};
+use crate::model::{EditedFields, ExpectedRevision, FacilityEdit, FacilityId, FacilityProfile};
 use crate::state::ApplyContext;
 use crate::{Done, EventKind, Rejection, StaffEvent};
 use alloc::sync::Arc;
@@ -16,8 +14,8 @@ pub struct EditFacility {
     /// The new values.
     pub edit: FacilityEdit,
     /// The revision that the edit is based on.
-    #[level(ExpectedRevisions)]
-    pub expected: AddedField<ExpectedRevision>,
+    #[added(ExpectedRevisions)]
+    pub expected: Option<ExpectedRevision>,
 }
 
 impl EditFacility {
@@ -33,7 +31,7 @@ impl EditFacility {
             (&mut edited.capabilities, profile.capabilities != record.profile.capabilities),
         ] {
             if is_changed {
-                context.check_unchanged(self.expected, AddedField(*last_edit))?;
+                context.check_unchanged(self.expected, *last_edit)?;
                 *last_edit = Some(context.revision);
             } else if self.edit.follow_catalogue {
                 *last_edit = None;
@@ -46,7 +44,7 @@ impl EditFacility {
         let facility = self.facility;
         context.state.facilities.update(u64::from(facility.0), |record| {
             record.profile = profile;
-            record.edited = AddedField((edited != EditedFields::NONE).then(|| Arc::new(edited)));
+            record.edited = (edited != EditedFields::NONE).then(|| Arc::new(edited));
         });
         context.state.catalogue_revision = context.revision;
 
@@ -59,13 +57,13 @@ impl EditFacility {
     fn edited_profile(&self, before: &FacilityProfile) -> FacilityProfile {
         let mut profile = before.clone();
         if let Some(telephone) = &self.edit.telephone {
-            profile.telephone.0 = (!telephone.is_empty()).then(|| telephone.clone());
+            profile.telephone = (!telephone.is_empty()).then(|| telephone.clone());
         }
         if let Some(address) = &self.edit.address {
-            profile.address.0 = (!address.is_empty()).then(|| address.clone());
+            profile.address = (!address.is_empty()).then(|| address.clone());
         }
         if let Some(all) = &self.edit.capabilities {
-            profile.capabilities.0 = (!all.declared.is_empty()).then(|| Arc::clone(all));
+            profile.capabilities = (!all.declared.is_empty()).then(|| Arc::clone(all));
         }
         profile
     }

@@ -8,7 +8,7 @@ use crate::limits::{
     ALIASES_PER_FACILITY_MAX, BEDS_PER_SERVICE_MAX, FACILITIES_MAX, SERVICES_PER_FACILITY_MAX,
 };
 use crate::model::{
-    AddedField, Alias, ChangeKind, Clues, Facility, FacilityId, FacilityProfile, FacilityStatus,
+    Alias, ChangeKind, Clues, Facility, FacilityId, FacilityProfile, FacilityStatus,
     InstitutionCode, Intake, Level, Moment, Position, Registered, Service, ServiceCode, ServiceId,
     ServiceKind, ServiceProfile, ServiceStatus, Text, Unreliability, Ward,
 };
@@ -70,9 +70,9 @@ impl PutFacility {
             position: Position { latitude_e6: 17_000_000, longitude_e6: -96_000_000 },
             municipality: 20_067,
             zone: Text::new("America/Mexico_City").expect(text),
-            telephone: AddedField(None),
-            address: AddedField(None),
-            capabilities: AddedField(None),
+            telephone: None,
+            address: None,
+            capabilities: None,
         };
         Self { clues, aliases: Vec::new(), profile, services }
     }
@@ -162,12 +162,12 @@ impl PutFacility {
             status: FacilityStatus::Open,
             aliases: Vec::new(),
             services: Vec::new(),
-            envelope_keys: AddedField(None),
-            suspensions: AddedField(None),
-            emergency_rate: AddedField(None),
-            on_call: AddedField(None),
-            regulation: AddedField(None),
-            edited: AddedField(None),
+            envelope_keys: None,
+            suspensions: None,
+            emergency_rate: None,
+            on_call: None,
+            regulation: None,
+            edited: None,
         }
     }
 
@@ -302,7 +302,7 @@ impl PutService {
                 status: ServiceStatus::Open,
                 intake: Intake::default(),
                 unreliability: Unreliability::default(),
-                intake_changed: AddedField(None),
+                intake_changed: None,
                 ward: self.profile.kind.is_bed().then(Ward::default),
                 timetable: Default::default(),
                 waiting: Default::default(),

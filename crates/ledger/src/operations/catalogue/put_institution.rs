@@ -4,7 +4,7 @@ use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::limits::{HOLIDAYS_MAX, INSTITUTIONS_MAX};
 use crate::model::{
-    AddedField, ChangeKind, ExpectedRevision, Institution, InstitutionCode, UndoAction, UndoSubject,
+    ChangeKind, ExpectedRevision, Institution, InstitutionCode, UndoAction, UndoSubject,
 };
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -19,8 +19,8 @@ pub struct PutInstitution {
     /// Its name and holidays.
     pub institution: Institution,
     /// The revision that the edit is based on.
-    #[level(ExpectedRevisions)]
-    pub expected: AddedField<ExpectedRevision>,
+    #[added(ExpectedRevisions)]
+    pub expected: Option<ExpectedRevision>,
 }
 
 impl PutInstitution {
@@ -33,10 +33,10 @@ impl PutInstitution {
             return Err(Rejection::OutOfBounds { bound: Limit::Schedule });
         }
         let existing = context.state.institutions.get(&code);
-        institution.changed = AddedField(existing.and_then(|existing| existing.changed.0));
+        institution.changed = existing.and_then(|existing| existing.changed);
         context.check_unchanged(self.expected, institution.changed)?;
         if let Some(existing) = existing {
-            institution.holidays = institution.holidays.or(&existing.holidays);
+            institution.holidays = institution.holidays.or_else(|| existing.holidays.clone());
         }
         if existing == Some(&institution) {
             return Ok(Done::Empty);

@@ -1,7 +1,7 @@
 //! Set how many emergencies a hospital can start per hour.
 
 use crate::events::EventKind;
-use crate::model::{AddedField, FacilityId};
+use crate::model::FacilityId;
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
@@ -22,7 +22,7 @@ impl SetEmergencyRate {
         let facility = context.state.require_open_facility(self.facility)?;
         let clues = facility.clues;
         let rate = self.rate;
-        let stated = AddedField((rate > 0).then_some(rate));
+        let stated = (rate > 0).then_some(rate);
         if facility.emergency_rate != stated {
             let id = u64::from(self.facility.0);
             context.state.facilities.update(id, |facility| facility.emergency_rate = stated);

@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::limits::BEDS_PER_SERVICE_MAX;
-use crate::model::{AddedField, ExpectedRevision, Intake, ServiceId};
+use crate::model::{ExpectedRevision, Intake, ServiceId};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
@@ -18,8 +18,8 @@ pub struct SetIntake {
     /// The new rules. An absent `order_required` keeps its current value.
     pub intake: Intake,
     /// The revision that the edit is based on.
-    #[level(ExpectedRevisions)]
-    pub expected: AddedField<ExpectedRevision>,
+    #[added(ExpectedRevisions)]
+    pub expected: Option<ExpectedRevision>,
 }
 
 impl SetIntake {
@@ -43,7 +43,7 @@ impl SetIntake {
         context.check_unchanged(self.expected, service.intake_changed)?;
 
         let service = self.service;
-        let order_required = AddedField(self.intake.order_required.0.or(before.order_required.0));
+        let order_required = self.intake.order_required.or(before.order_required);
         let intake = Intake { order_required, ..self.intake };
         if before != intake {
             let changed = context.change_revision();

@@ -1,7 +1,7 @@
 //! Set a service's preparation instructions.
 
 use crate::limits::PREPARATION_BYTES_MAX;
-use crate::model::{AddedField, ServiceId, Text};
+use crate::model::{ServiceId, Text};
 use crate::state::ApplyContext;
 use crate::{Done, EventKind, Rejection};
 
@@ -21,12 +21,12 @@ impl SetPreparation {
         let Self { service, text } = self.clone();
         let record = context.state.require_open_clinic(service)?;
         let facility = record.facility;
-        if record.profile.preparation.0 == text {
+        if record.profile.preparation == text {
             return Ok(Done::Empty);
         }
 
         context.state.services.update(u64::from(service.0), |record| {
-            record.profile.preparation = AddedField(text.clone());
+            record.profile.preparation = text.clone();
         });
         context.state.catalogue_revision = context.revision;
         context.emit(Some(facility), EventKind::PreparationSet { service, text });

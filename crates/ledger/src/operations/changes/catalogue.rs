@@ -18,15 +18,12 @@ impl State {
             self.changes.steps_in_force(UndoSubject::WardBeds { service: id }).next();
         self.services.get(id.0.into()).is_some_and(|service| {
             confirmation.is_none()
-                && service.intake_changed.0.is_none()
-                && service.profile.preparation.0.is_none()
-                && service.timetable.0.is_none()
+                && service.intake_changed.is_none()
+                && service.profile.preparation.is_none()
+                && service.timetable.is_none()
                 && service.agendas.is_empty()
                 && service.waiting_entries().is_empty()
-                && service
-                    .ward
-                    .as_ref()
-                    .is_none_or(|it| it.report.is_none() && it.stated.0.is_none())
+                && service.ward.as_ref().is_none_or(|it| it.report.is_none() && it.stated.is_none())
         })
     }
 
@@ -38,10 +35,10 @@ impl State {
     /// Whether no staff have started to work with a facility.
     fn is_facility_unused(&self, id: FacilityId, facility: &Facility) -> bool {
         let account = self.accounts.iter_from((id, AccountId(0))).next();
-        facility.edited.0.is_none()
-            && facility.emergency_rate.0.is_none()
-            && facility.on_call.0.is_none()
-            && facility.regulation.0.is_none()
+        facility.edited.is_none()
+            && facility.emergency_rate.is_none()
+            && facility.on_call.is_none()
+            && facility.regulation.is_none()
             && facility.envelope_keys().is_empty()
             && facility.services.iter().all(|(_, service)| self.is_service_unused(*service))
             && account.is_none_or(|(_, account)| account.profile.facility != id)
@@ -99,7 +96,7 @@ impl ApplyContext<'_> {
         let ward = service.ward.as_ref()?;
         let facility = service.facility;
         let keeps_patients = matches!(before, Registered::Confirmed(_)) || ward.live.is_empty();
-        if ward.registered != after || ward.stated.0.is_some() || !keeps_patients {
+        if ward.registered != after || ward.stated.is_some() || !keeps_patients {
             return None;
         }
 

@@ -41,7 +41,7 @@ impl State {
     }
 
     pub(crate) fn timetable_of(&self, id: ServiceId) -> Option<&Timetable> {
-        self.services.get(id.0.into())?.timetable.0.as_deref()
+        self.services.get(id.0.into())?.timetable.as_deref()
     }
 
     pub(super) fn plan_hours(
@@ -99,10 +99,10 @@ impl State {
         let changed = self
             .services
             .get(id.0.into())
-            .filter(|service| service.timetable.0.is_some())
+            .filter(|service| service.timetable.is_some())
             .and_then(|service| self.facilities.get(service.facility.0.into()))
             .and_then(|facility| self.institutions.get(&facility.profile.institution))
-            .and_then(|institution| institution.changed.0);
+            .and_then(|institution| institution.changed);
         self.level.supports(Feature::ReversibleUndo) && changed > Some(since)
     }
 

@@ -17,7 +17,7 @@ impl State {
     /// Returns the steps that undo the closure of a service; none if it is closed already.
     pub(crate) fn steps_to_reopen_service(&self, id: ServiceId) -> Steps {
         let Ok(service) = self.require_open_service(id) else { return Steps::new() };
-        let action = UndoAction::RestoreService { timetable: service.timetable.0.clone() };
+        let action = UndoAction::RestoreService { timetable: service.timetable.clone() };
         let agendas = service.agendas.iter().filter_map(|&agenda| {
             let before = Arc::new(self.agendas.get(agenda.0.into())?.clone());
             let subject = UndoSubject::ClosedAgenda { service: id, agenda };
@@ -28,7 +28,7 @@ impl State {
 
     fn has_slots(&self, id: ServiceId) -> bool {
         let service = self.services.get(id.0.into());
-        service.is_some_and(|it| it.timetable.0.is_some() || !it.agendas.is_empty())
+        service.is_some_and(|it| it.timetable.is_some() || !it.agendas.is_empty())
     }
 
     pub(super) fn closed_among(&self, services: &[ServiceId]) -> Vec<ServiceId> {
@@ -215,10 +215,10 @@ impl ApplyContext<'_> {
             let slots = old.closed_slots().to_vec();
             self.apply_schedule_event(ScheduleEvent::KeptClosed { agenda, slots });
         }
-        if let sessions @ Some(_) = old.sessions.0.clone() {
+        if let sessions @ Some(_) = old.sessions.clone() {
             self.apply_schedule_event(ScheduleEvent::QuotasSet { agenda, sessions });
         }
-        if let Some(staffing) = &old.staffing.0 {
+        if let Some(staffing) = &old.staffing {
             let runs = staffing.runs.clone();
             self.apply_schedule_event(ScheduleEvent::PractitionersSet { agenda, runs });
         }

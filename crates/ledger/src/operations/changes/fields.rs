@@ -3,8 +3,8 @@
 use super::holders::FieldPlan;
 use super::restored::Restored;
 use crate::model::{
-    AddedField, FacilityId, FacilityProfile, Fields, Institution, InstitutionCode, Medicine,
-    MedicineId, UndoAction, UndoStep, UndoSubject,
+    FacilityId, FacilityProfile, Fields, Institution, InstitutionCode, Medicine, MedicineId,
+    UndoAction, UndoStep, UndoSubject,
 };
 use crate::state::ApplyContext;
 use alloc::sync::Arc;
@@ -69,7 +69,7 @@ impl ApplyContext<'_> {
             self.write_institution(institution, plan.restored.clone());
         }
         let restored = plan.into_restored(subject, &values[0], |before, after| {
-            let after = AddedField(Some(Arc::new(after)));
+            let after = Some(Arc::new(after));
             UndoAction::RestoreInstitution { before: Arc::new(before), after }
         })?;
         Some(Restored { outdated, ..restored })
@@ -92,7 +92,7 @@ impl ApplyContext<'_> {
             self.state.care_mut().put_medicine(medicine, plan.restored.clone());
         }
         plan.into_restored(subject, before, |before, after| {
-            let after = AddedField(Some(Arc::new(after)));
+            let after = Some(Arc::new(after));
             UndoAction::RestoreMedicine { before: Arc::new(before), after }
         })
     }
@@ -105,7 +105,7 @@ impl ApplyContext<'_> {
         action: &UndoAction,
     ) -> Option<Restored> {
         use {UndoAction as Action, UndoSubject as Subject};
-        fn pick<T: Clone + PartialEq>([before, after, now]: [&AddedField<T>; 3]) -> AddedField<T> {
+        fn pick<T: Clone + PartialEq>([before, after, now]: [&Option<T>; 3]) -> Option<T> {
             if now == after { before.clone() } else { now.clone() }
         }
 
@@ -148,6 +148,6 @@ impl ApplyContext<'_> {
 /// current holidays if it had none.
 fn with_holidays(institution: &Institution) -> Institution {
     let mut institution = institution.clone();
-    institution.holidays.0.get_or_insert_default();
+    institution.holidays.get_or_insert_default();
     institution
 }

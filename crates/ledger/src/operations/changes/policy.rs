@@ -6,8 +6,7 @@
 use super::restored::Restored;
 use crate::limits::POLICIES_MAX;
 use crate::model::{
-    AddedField, Feature, Policy, PolicyVersion, Revision, SETTINGS, Setting, UndoAction, UndoStep,
-    UndoSubject,
+    Feature, Policy, PolicyVersion, Revision, SETTINGS, Setting, UndoAction, UndoStep, UndoSubject,
 };
 use crate::operations::consent::put_policy::validate;
 use crate::state::{ApplyContext, State};
@@ -32,7 +31,7 @@ impl State {
     fn policies_around(&self, step: &UndoStep) -> Option<[&Policy; 2]> {
         let UndoAction::RestorePolicy { before, after } = &step.action else { return None };
         let policies = &self.legal_bases.policies;
-        let after = match after.0 {
+        let after = match after {
             Some(version) => policies.get(version.0.into())?,
             // A restore leaves a gap between versions.
             None => policies.iter_from(u64::from(before.0) + 1).next()?.1,
@@ -93,7 +92,7 @@ impl ApplyContext<'_> {
             return None;
         }
 
-        let after = AddedField(Some(self.install_policy(policy)));
+        let after = Some(self.install_policy(policy));
         let inverse = UndoAction::RestorePolicy { before, after };
         Some(Restored::undone_by(UndoSubject::ActivePolicy, inverse))
     }

@@ -4,8 +4,8 @@ use super::restored::Restored;
 use crate::digest::{Digester, Digestible};
 use crate::limits::UNDO_STEPS_PER_COMMAND;
 use crate::model::{
-    AddedField, ChangeKind, Feature, RecentChange, Revision, Role, UndoAction, UndoOrigin,
-    UndoProgress, UndoStep, UndoSubject,
+    ChangeKind, Feature, RecentChange, Revision, Role, UndoAction, UndoOrigin, UndoProgress,
+    UndoStep, UndoSubject,
 };
 use crate::operations::PutSchedule;
 use crate::state::changes::{FIRST_SUBJECT, Steps};
@@ -28,8 +28,8 @@ pub struct UndoChange {
     pub change: u64,
     /// The slots for [`Ledger::next_undo_schedule`](crate::Ledger::next_undo_schedule). Without
     /// them, that clinic stays as it is.
-    #[level(ReversibleUndo)]
-    pub schedule: AddedField<Arc<PutSchedule>>,
+    #[added(ReversibleUndo)]
+    pub schedule: Option<Arc<PutSchedule>>,
 }
 
 /// The schedule is excluded from the request's hash, because a retry carries the next clinic's.
@@ -51,7 +51,7 @@ impl UndoChange {
     /// Creates a command that carries no slots.
     #[must_use]
     pub const fn new(change: u64) -> Self {
-        Self { change, schedule: AddedField(None) }
+        Self { change, schedule: None }
     }
 
     /// Rejections, in order: [`Rejection::UnknownChange`], [`Rejection::RoleMissing`] for a role
@@ -74,13 +74,12 @@ impl UndoChange {
             ) => {}
             _ => return Err(Rejection::RoleMissing),
         }
-        let schedule = self.schedule.0.as_deref();
+        let schedule = self.schedule.as_deref();
         if schedule.is_some_and(|put| !context.state.is_next_undo_schedule(id, put)) {
             return Err(Rejection::ScheduleMoved);
         }
 
-        let progress =
-            change.progress.0.unwrap_or(UndoProgress { undo: None, has_restored: false });
+        let progress = change.progress.unwrap_or(UndoProgress { undo: None, has_restored: false });
         context.undo_batch(Batch { id, change, progress, schedule });
         Ok(Done::Empty)
     }
@@ -154,7 +153,7 @@ impl ApplyContext<'_> {
             let next_pass = (has_restored && change.remaining > 0).then_some(FIRST_SUBJECT);
             change.is_open = false;
             change.cursor = next.or(next_pass);
-            change.progress.0 = (is_reversible && change.cursor.is_some()).then_some(progress);
+            change.progress = (is_reversible && change.cursor.is_some()).then_some(progress);
         });
     }
 
@@ -195,9 +194,9 @@ impl ApplyContext<'_> {
             (
                 Subject::InstitutionRecord { institution },
                 Action::RestoreInstitution { before, after },
-            ) => self.restore_institution(institution, step, before, after.0.as_deref()),
+            ) => self.restore_institution(institution, step, before, after.as_deref()),
             (Subject::MedicineRecord { medicine }, Action::RestoreMedicine { before, after }) => {
-                self.restore_medicine(medicine, step, before, after.0.as_deref())
+                self.restore_medicine(medicine, step, before, after.as_deref())
             }
             (_, Action::RestoreHours { before, .. }) => {
                 self.restore_hours(subject, step, before, batch.schedule)

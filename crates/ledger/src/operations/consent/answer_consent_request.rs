@@ -3,8 +3,8 @@
 use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::model::{
-    Action, AddedField, Basis, BasisKind, Channel, CommitmentId, Consent, ConsentRequestId,
-    Evidence, Moment, Scope, Status,
+    Action, Basis, BasisKind, Channel, CommitmentId, Consent, ConsentRequestId, Evidence, Moment,
+    Scope, Status,
 };
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -24,8 +24,8 @@ pub struct AnswerConsentRequest {
     /// The witness's caller ID.
     pub witness: Option<u64>,
     /// The evidence that the person agreed; unset for an unauthenticated caller.
-    #[level(ConsentEvidence)]
-    pub evidence: AddedField<Evidence>,
+    #[added(ConsentEvidence)]
+    pub evidence: Option<Evidence>,
 }
 
 /// An answer to a consent request.
@@ -87,7 +87,7 @@ impl AnswerConsentRequest {
             granted: context.moment,
             revoked: Moment::ZERO,
             attestation: context.build_attestation(self.evidence),
-            dispute: AddedField(None),
+            dispute: None,
             proxy: context.consent_proxy(),
         })?;
 
@@ -98,7 +98,7 @@ impl AnswerConsentRequest {
         context.emit(None, answered);
         // A consent backed only by a staff member's statement permits a single booking. Treat all
         // holds of this request as that one booking.
-        let statement = (self.evidence.0 == Some(Evidence::StaffStatement)).then_some(Basis {
+        let statement = (self.evidence == Some(Evidence::StaffStatement)).then_some(Basis {
             kind: BasisKind::Consent,
             reference: consent.0,
             policy: None,

@@ -4,7 +4,7 @@ use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::limits::{CONSENTS_MAX, CONSENTS_PER_PERSON_MAX, SCOPE_INSTITUTIONS_MAX};
 use crate::model::{
-    AddedField, Attestation, Channel, Consent, ConsentId, Evidence, Moment, PersonId, Role, Scope,
+    Attestation, Channel, Consent, ConsentId, Evidence, Moment, PersonId, Role, Scope,
 };
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -22,8 +22,8 @@ pub struct GrantConsent {
     /// The witness's caller ID.
     pub witness: Option<u64>,
     /// The evidence that the person agreed; unset for an unauthenticated caller.
-    #[level(ConsentEvidence)]
-    pub evidence: AddedField<Evidence>,
+    #[added(ConsentEvidence)]
+    pub evidence: Option<Evidence>,
 }
 
 impl GrantConsent {
@@ -43,7 +43,7 @@ impl GrantConsent {
             granted: context.moment,
             revoked: Moment::ZERO,
             attestation: context.build_attestation(self.evidence),
-            dispute: AddedField(None),
+            dispute: None,
             proxy: context.consent_proxy(),
         })?;
         context.settle_ended_emergencies(person);
@@ -71,18 +71,15 @@ impl ApplyContext<'_> {
 
     /// Builds a consent's attestation from its evidence, the caller and the caller's facility. It
     /// is unset if there is no evidence or the caller is anonymous.
-    pub(crate) fn build_attestation(
-        &self,
-        evidence: AddedField<Evidence>,
-    ) -> AddedField<Attestation> {
+    pub(crate) fn build_attestation(&self, evidence: Option<Evidence>) -> Option<Attestation> {
         let (author, facility) = self.accountable_caller();
-        AddedField(evidence.0.zip(author).map(|(evidence, recorded_by)| Attestation {
+        evidence.zip(author).map(|(evidence, recorded_by)| Attestation {
             evidence,
             recorded_by,
             facility,
             countersigned_by: None,
             used: false,
-        }))
+        })
     }
 
     /// Checks a consent's or order's purposes, institutions and validity period.
@@ -123,7 +120,7 @@ impl ApplyContext<'_> {
             institutions: scope.institutions.len() as u8,
             until: scope.until,
             channel: consent.channel,
-            evidence: AddedField(consent.attestation.0.map(|attestation| attestation.evidence)),
+            evidence: consent.attestation.map(|attestation| attestation.evidence),
         };
         self.state.legal_bases.next_consent += 1;
         self.state.legal_bases.by_person.insert(person, BasisRecord::Consent(id));

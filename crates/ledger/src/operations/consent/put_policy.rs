@@ -7,8 +7,7 @@ use crate::limits::{
     POLICY_RULES_MAX, POLICY_TIMEOUT_SECONDS_MAX, POLICY_TIMEOUT_SECONDS_MIN, UNDO_SECONDS,
 };
 use crate::model::{
-    Action, Actions, AddedField, BasisKind, ChangeKind, Feature, Policy, PolicyVersion, UndoAction,
-    UndoSubject,
+    Action, Actions, BasisKind, ChangeKind, Feature, Policy, PolicyVersion, UndoAction, UndoSubject,
 };
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -46,11 +45,11 @@ impl PutPolicy {
 
         let mut policy = self.policy.clone();
         if let Some((_, previous)) = context.state.legal_bases.policy() {
-            policy.enforce_jobs = policy.enforce_jobs.or(&previous.enforce_jobs);
+            policy.enforce_jobs = policy.enforce_jobs.or(previous.enforce_jobs);
         }
 
         if let Some(before) = current {
-            let action = UndoAction::RestorePolicy { before, after: AddedField(None) };
+            let action = UndoAction::RestorePolicy { before, after: None };
             let step = (UndoSubject::ActivePolicy, action);
             context.record_change(ChangeKind::PolicyReplaced, [step].into());
         }
@@ -103,7 +102,7 @@ pub(crate) fn validate(policy: &Policy) -> Result<(), Rejection> {
     };
     let mut seconds = [policy.answer_seconds, policy.decide_seconds, policy.justify_seconds]
         .into_iter()
-        .chain(policy.overdue_seconds.0);
+        .chain(policy.overdue_seconds);
     let bound = if policy.rules.len() > POLICY_RULES_MAX
         || !policy.rules.iter().all(is_valid_rule)
         || policy.feed_senders().len() > FEED_SENDERS_MAX
@@ -125,7 +124,6 @@ pub(crate) fn validate(policy: &Policy) -> Result<(), Rejection> {
         Limit::JournalDays
     } else if policy
         .details_days
-        .0
         .is_some_and(|days| !(1..=DETAILS_RETENTION_DAYS_MAX).contains(&days))
     {
         Limit::DetailsDays

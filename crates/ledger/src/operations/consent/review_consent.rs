@@ -31,7 +31,7 @@ impl CountersignConsent {
         if !consent.is_lone_staff_statement() {
             return Ok(Done::Empty);
         }
-        let Some(statement) = consent.attestation.0 else { return Ok(Done::Empty) };
+        let Some(statement) = consent.attestation else { return Ok(Done::Empty) };
         if context.state.may_be_same_person(statement.recorded_by, signer) {
             return Err(Rejection::SameOfficer);
         }
@@ -64,7 +64,7 @@ impl DisputeConsent {
             .get(self.consent.0)
             .ok_or(Rejection::UnknownConsent)?;
         context.check_may_answer_for(Some(consent.person), core::iter::empty())?;
-        let is_new = consent.dispute.0.is_none();
+        let is_new = consent.dispute.is_none();
         let is_revoked = consent.revoked > Moment::ZERO;
 
         if is_new {
@@ -91,7 +91,7 @@ impl CloseConsentDispute {
     /// [`Rejection::UnknownConsent`] if the consent does not exist or was never disputed.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let consent = context.state.legal_bases.consents.get(self.consent.0);
-        let dispute = consent.and_then(|consent| consent.dispute.0);
+        let dispute = consent.and_then(|consent| consent.dispute);
         if dispute.ok_or(Rejection::UnknownConsent)?.closed.is_none() {
             context.record_consent_review(self.consent, ConsentReview::DisputeClosed);
         }
@@ -106,7 +106,7 @@ impl ApplyContext<'_> {
         let now = self.moment;
         let permissions = &mut self.state.legal_bases;
         let updated = permissions.consents.update(id.0, |consent| {
-            match (review, &mut consent.attestation.0, &mut consent.dispute.0) {
+            match (review, &mut consent.attestation, &mut consent.dispute) {
                 (ConsentReview::Countersigned, Some(statement), _) => {
                     statement.countersigned_by = author;
                 }

@@ -75,14 +75,14 @@ impl RemoveShiftNote {
 
 fn current_notes(context: &ApplyContext<'_>, centre: FacilityId) -> Vec<ShiftNote> {
     let facility = context.state.facilities.get(centre.0.into());
-    let stored = facility.and_then(|it| it.regulation.0.as_deref());
+    let stored = facility.and_then(|it| it.regulation.as_deref());
     stored.into_iter().flat_map(|it| it.notes_at(context.moment)).cloned().collect()
 }
 
 /// The event omits the text, because the journal would keep it for years.
 fn store_notes(context: &mut ApplyContext<'_>, facility: FacilityId, notes: Vec<ShiftNote>) {
     context.state.facilities.update(facility.0.into(), |record| {
-        record.regulation.0 = Some(Arc::new(RegulationCentre { notes }));
+        record.regulation = Some(Arc::new(RegulationCentre { notes }));
     });
     context.emit(Some(facility), EventKind::Staff(StaffEvent::ShiftNotesChanged { facility }));
 }

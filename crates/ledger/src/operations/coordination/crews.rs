@@ -182,7 +182,7 @@ impl ApplyContext<'_> {
 
     /// Records that the crew knows of the patient's current bed, if they may not have.
     pub(super) fn confirm_crew(&mut self, id: ReferralId, bed: BookedBed) {
-        let is_awaited = |it: &&Referral| it.awaits_crew_confirmation() || it.lost_ward.0.is_some();
+        let is_awaited = |it: &&Referral| it.awaits_crew_confirmation() || it.lost_ward.is_some();
         let Some(referral) = self.state.referrals.records.get(id.0).filter(is_awaited) else {
             return;
         };
@@ -201,7 +201,7 @@ impl ApplyContext<'_> {
         });
         self.state.update_referral(id, |referral| {
             referral.coordination_mut().rerouted = false;
-            if referral.lost_ward.0.take().is_some() {
+            if referral.lost_ward.take().is_some() {
                 referral.escalated = None;
             }
         });

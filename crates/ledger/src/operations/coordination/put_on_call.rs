@@ -1,7 +1,7 @@
 //! Replace a facility's on-call phones and ambulance entrance.
 
 use crate::limits::ON_CALL_PHONES_MAX;
-use crate::model::{AddedField, ExpectedRevision, FacilityId, OnCall, StoredOnCall};
+use crate::model::{ExpectedRevision, FacilityId, OnCall, StoredOnCall};
 use crate::state::ApplyContext;
 use crate::{Done, EventKind, Limit, Rejection, StaffEvent};
 use alloc::sync::Arc;
@@ -15,8 +15,8 @@ pub struct PutOnCall {
     /// The phones and the entrance.
     pub on_call: OnCall,
     /// The revision that the change is based on.
-    #[level(ExpectedRevisions)]
-    pub expected: AddedField<ExpectedRevision>,
+    #[added(ExpectedRevisions)]
+    pub expected: Option<ExpectedRevision>,
 }
 
 impl PutOnCall {
@@ -36,12 +36,12 @@ impl PutOnCall {
         if record.on_call() == Some(&self.on_call) {
             return Ok(Done::Empty);
         }
-        let changed = record.on_call.0.as_ref().map(|stored| stored.changed);
-        context.check_unchanged(self.expected, AddedField(changed))?;
+        let changed = record.on_call.as_ref().map(|stored| stored.changed);
+        context.check_unchanged(self.expected, changed)?;
 
         let stored = StoredOnCall { current: self.on_call.clone(), changed: context.revision };
         context.state.facilities.update(facility.0.into(), |record| {
-            record.on_call.0 = Some(Arc::new(stored));
+            record.on_call = Some(Arc::new(stored));
         });
         let event = StaffEvent::OnCallPut { facility, on_call: self.on_call.clone() };
         context.emit(Some(facility), EventKind::Staff(event));

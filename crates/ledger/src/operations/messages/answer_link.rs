@@ -1,6 +1,6 @@
 //! Apply the answer that a patient gave through the link in a message, or by text.
 
-use crate::model::{AddedField, CommitmentId, HandledReply, ReplyOutcome, ReplySource, Status};
+use crate::model::{CommitmentId, HandledReply, ReplyOutcome, ReplySource, Status};
 use crate::operations::{Attend, CancelVisit, Confirm, Release};
 use crate::state::ApplyContext;
 use crate::{Done, Rejection, ScheduleEvent};
@@ -15,8 +15,8 @@ pub struct AnswerLink {
     /// Whether the patient confirms or accepts.
     pub confirms: bool,
     /// The patient's text, if that is the cause.
-    #[level(OrderedReplies)]
-    pub reply: AddedField<ReplySource>,
+    #[added(OrderedReplies)]
+    pub reply: Option<ReplySource>,
 }
 
 impl AnswerLink {
@@ -25,7 +25,7 @@ impl AnswerLink {
     /// cannot succeed when it is repeated.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let first_event = context.events.len();
-        let handled = if let Some(reply) = self.reply.0 {
+        let handled = if let Some(reply) = self.reply {
             self.answer_by_text(context, reply)?
         } else {
             self.answer(context)?;
@@ -37,7 +37,7 @@ impl AnswerLink {
         if handled.is_some() || context.events.len() > first_event {
             context.apply_schedule_event(ScheduleEvent::LinkAnswered {
                 commitment: self.commitment,
-                reply: AddedField(handled),
+                reply: handled,
             });
             // Move `LinkAnswered` before the events that the answer caused, so that the booking's
             // last event still shows its status.
@@ -52,10 +52,10 @@ impl AnswerLink {
         reply: ReplySource,
     ) -> Result<Option<HandledReply>, Rejection> {
         let extras = context.state.find_commitment(self.commitment)?.extras();
-        let restored = extras.restored.0;
+        let restored = extras.restored;
         // A text confirms when it arrives, which says nothing about the order of writing.
         let is_first = context.state.replies.last_written(reply.key.subject).is_none();
-        let confirmed = extras.attendance_confirmed_at.0.filter(|_| is_first);
+        let confirmed = extras.attendance_confirmed_at.filter(|_| is_first);
         let decided = if self.confirms { None } else { restored.max(confirmed) };
 
         context.apply_reply(reply, decided, |context| match self.answer(context) {

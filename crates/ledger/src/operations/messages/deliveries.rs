@@ -1,7 +1,7 @@
 //! Queue a message about an appointment, and record its delivery. Neither emits an event: the
 //! journal already has the change that the message announces.
 
-use crate::model::{AddedField, CommitmentId, Delivery, Medium, PatientMessage};
+use crate::model::{CommitmentId, Delivery, Medium, PatientMessage};
 use crate::state::ApplyContext;
 use crate::{Done, Rejection};
 
@@ -36,7 +36,7 @@ impl QueueMessage {
                 accepted: false,
                 queued,
                 updated: queued,
-                receipts: AddedField(None),
+                receipts: None,
             };
             context.set_delivery(self.commitment, delivery);
         }
@@ -78,6 +78,6 @@ impl RecordDelivery {
 
 impl ApplyContext<'_> {
     pub(super) fn set_delivery(&mut self, id: CommitmentId, delivery: Delivery) {
-        self.state.commitments.update(id.0, |item| item.extras_mut().delivery.0 = Some(delivery));
+        self.state.commitments.update(id.0, |item| item.extras_mut().delivery = Some(delivery));
     }
 }

@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::events::details::DetailsEvent;
 use crate::limits::PEOPLE_WITH_DETAILS_MAX;
-use crate::model::{AddedField, Encrypted, ReplyOutcome, ReplySource};
+use crate::model::{Encrypted, ReplyOutcome, ReplySource};
 use crate::state::ApplyContext;
 use crate::{Done, Limit, Rejection};
 use alloc::vec::Vec;
@@ -16,14 +16,14 @@ pub struct PutOptOut {
     /// The number under the current key, if it is to be listed.
     pub add: Option<Encrypted>,
     /// The patient's text, if that is the cause.
-    #[level(OrderedReplies)]
-    pub reply: AddedField<ReplySource>,
+    #[added(OrderedReplies)]
+    pub reply: Option<ReplySource>,
 }
 
 impl PutOptOut {
     /// Rejections: [`Rejection::CatalogueFull`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let Some(reply) = self.reply.0 else { return self.put(context) };
+        let Some(reply) = self.reply else { return self.put(context) };
         let put = |context: &mut ApplyContext<'_>| self.put(context).map(|_| ReplyOutcome::Applied);
 
         // The reply's key derives from the phone number, so it must stay out of the journal.

@@ -22,7 +22,7 @@ impl RecordLineCall {
         let called = self.reached.then_some(context.moment);
         let recorded = context.update_line(self.line, |line| {
             if self.number.is_none_or(|number| number == line.notices) {
-                line.follow_up.0 = Some(NoticeFollowUp { called, ..line.follow_up() });
+                line.follow_up = Some(NoticeFollowUp { called, ..line.follow_up() });
             }
         });
         recorded.map(|()| Done::Empty).ok_or(Rejection::UnknownLine)

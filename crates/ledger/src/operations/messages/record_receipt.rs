@@ -30,7 +30,7 @@ impl RecordReceipt {
         let provider = self.provider as u8;
         let medium = self.provider.medium() as u8;
         let mut delivery = before;
-        let receipts = delivery.receipts.0.get_or_insert_default();
+        let receipts = delivery.receipts.get_or_insert_default();
         match self.status {
             ReceiptStatus::Accepted if receipts.undelivered & provider != 0 => {}
             ReceiptStatus::Undelivered | ReceiptStatus::ProviderFault if receipts.delivered => {}
@@ -41,7 +41,7 @@ impl RecordReceipt {
             }
             ReceiptStatus::Undelivered | ReceiptStatus::ProviderFault => {
                 if self.status == ReceiptStatus::ProviderFault {
-                    receipts.faulty.0.get_or_insert(self.provider);
+                    receipts.faulty.get_or_insert(self.provider);
                 }
                 if receipts.accepted & provider != 0 {
                     delivery.pending |= medium;

@@ -22,7 +22,7 @@ impl RecordResultCall {
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let stored = context.state.care.attachments.get(self.attachment);
         let mut attachment = stored.ok_or(Rejection::UnknownAttachment)?.clone();
-        let notice = attachment.notice.0.as_mut().ok_or(Rejection::UnknownAttachment)?;
+        let notice = attachment.notice.as_mut().ok_or(Rejection::UnknownAttachment)?;
 
         if attachment.file.is_none() == self.withdrawn {
             notice.called = self.reached.then_some(context.moment);

@@ -25,7 +25,7 @@ impl RecordResultNotice {
         let stored = context.state.care.attachments.get(self.attachment);
         let mut attachment = stored.ok_or(Rejection::UnknownAttachment)?.clone();
 
-        if let Some(notice) = &mut attachment.notice.0
+        if let Some(notice) = &mut attachment.notice
             && attachment.file.is_none() == self.withdrawn
         {
             notice.status = if self.delivered { Notice::Delivered } else { Notice::Failed };

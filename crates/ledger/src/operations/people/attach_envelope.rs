@@ -4,8 +4,7 @@ use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::limits::{ENVELOPES_MAX, TOTAL_ENVELOPE_BYTES_MAX};
 use crate::model::{
-    Action, AddedField, Basis, BasisKind, CommitmentId, Envelope, Feature, Fingerprint, Purpose,
-    Sealed,
+    Action, Basis, BasisKind, CommitmentId, Envelope, Feature, Fingerprint, Purpose, Sealed,
 };
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -24,8 +23,8 @@ pub struct AttachEnvelope {
     pub sealed: Sealed,
     /// The fingerprint of the facility key that the envelope was encrypted with. Commands from
     /// older releases leave it unset.
-    #[level(Base)]
-    pub sealed_to: AddedField<Fingerprint>,
+    #[added(Base)]
+    pub sealed_to: Option<Fingerprint>,
 }
 
 impl AttachEnvelope {
@@ -37,7 +36,7 @@ impl AttachEnvelope {
         let booking = context.active_booking(self.commitment)?;
         let person = booking.person.ok_or(Rejection::PersonMissing)?;
         context.disclosure_basis(self.commitment, Purpose::ReferralDocuments)?;
-        if self.sealed_to.0.is_some_and(|key| !context.has_envelope_key(self.commitment, key)) {
+        if self.sealed_to.is_some_and(|key| !context.has_envelope_key(self.commitment, key)) {
             return Err(Rejection::WrongEnvelopeKey);
         }
         let id = self.commitment.0;

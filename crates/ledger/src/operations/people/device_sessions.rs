@@ -135,7 +135,7 @@ impl ApplyContext<'_> {
             .collect();
 
         for (session, phone) in by_phone {
-            if self.caller.session.0 == Some(CitizenSession::ByPhone { code: phone.code }) {
+            if self.caller.session == Some(CitizenSession::ByPhone { code: phone.code }) {
                 let limit = self.moment.plus_seconds(SESSION_PHONE_CHANGE_SECONDS);
                 let lifetime_end = session.lifetime_end.min(limit);
                 sessions.insert(DeviceSession { lifetime_end, changed_phone: true, ..session });

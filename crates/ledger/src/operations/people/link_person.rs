@@ -1,7 +1,7 @@
 //! Link another identifier to a person.
 
 use crate::events::EventKind;
-use crate::model::{AddedField, IdentityChange, Link, Person, PersonId, PersonStatus};
+use crate::model::{IdentityChange, Link, Person, PersonId, PersonStatus};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::{ApplyContext, People};
@@ -15,15 +15,15 @@ pub struct LinkPerson {
     /// The identifier token.
     pub link: Link,
     /// Whether staff are giving the record a CURP, with which its holder could sign in to it.
-    #[level(WitnessedAuthority)]
-    pub grants_sign_in: AddedField<bool>,
+    #[added(WitnessedAuthority)]
+    pub grants_sign_in: Option<bool>,
 }
 
 impl LinkPerson {
     /// Links a token that opens the record to nobody new.
     #[must_use]
     pub const fn new(person: PersonId, link: Link) -> Self {
-        Self { person, link, grants_sign_in: AddedField(None) }
+        Self { person, link, grants_sign_in: None }
     }
 
     /// Returns the person, or [`Done::Empty`] if a second staff member must repeat the request.
@@ -42,7 +42,7 @@ impl LinkPerson {
             None => People::check_link_capacity(person, 1)?,
         }
 
-        if self.grants_sign_in.0 == Some(true) {
+        if self.grants_sign_in == Some(true) {
             if !context.confirm_or_propose(id, IdentityChange::AddCurp { link: self.link }) {
                 return Ok(Done::Empty);
             }

@@ -7,8 +7,7 @@ use crate::limits::{
     ORDERS_RETAINED_PER_PERSON_MAX,
 };
 use crate::model::{
-    AddedField, Credential, CredentialStatus, Day, Feature, IdentityChange, Person, PersonId,
-    PersonStatus,
+    Credential, CredentialStatus, Day, Feature, IdentityChange, Person, PersonId, PersonStatus,
 };
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -96,8 +95,7 @@ impl MergePersons {
             merged_from.push(from);
             merged_from.extend(&earlier);
             if duplicate.has_died() && !person.has_died() {
-                person.extras_mut().died =
-                    duplicate.extras.as_ref().map_or(AddedField(None), |r| r.died);
+                person.extras_mut().died = duplicate.extras.as_ref().and_then(|r| r.died);
             }
         });
         context.revoke_credential(from);
@@ -109,10 +107,10 @@ impl MergePersons {
             extras.affiliations.clear();
             extras.merged_from.clear();
             extras.merged_into = Some(into);
-            extras.merge.0 = merge.map(Arc::new);
+            extras.merge = merge.map(Arc::new);
             if let Some(identification) = identification {
-                extras.identification.0 = Some(Arc::new(identification));
-                extras.died.0 = duplicate.death_time();
+                extras.identification = Some(Arc::new(identification));
+                extras.died = duplicate.death_time();
             }
         });
         for merged in earlier {

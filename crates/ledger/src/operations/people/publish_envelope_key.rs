@@ -36,7 +36,7 @@ impl PublishEnvelopeKey {
         let fingerprint = self.fingerprint;
         let key = EnvelopeKey { clues, public, fingerprint, since: context.moment };
         context.state.facilities.update(u64::from(self.facility.0), |facility| {
-            let keys = &mut facility.envelope_keys.0.get_or_insert_default().keys;
+            let keys = &mut facility.envelope_keys.get_or_insert_default().keys;
             keys.retain(|existing| existing.fingerprint != fingerprint);
             keys.push(key);
             if keys.len() > ENVELOPE_KEYS_PER_FACILITY_MAX {

@@ -5,7 +5,7 @@ use crate::events::details::DetailsEvent;
 use crate::limit_kind::Limit;
 use crate::limits::PEOPLE_WITH_DETAILS_MAX;
 use crate::model::{
-    AddedField, AgeGroup, Detail, DetailField, Encrypted, PersonDetails, PersonId, PhoneAttestation,
+    AgeGroup, Detail, DetailField, Encrypted, PersonDetails, PersonId, PhoneAttestation,
 };
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -28,8 +28,8 @@ pub struct PutDetails {
     /// request is protected too.
     pub add_only: Vec<DetailField>,
     /// The age group that a new date of birth requires, which the person's beds must suit.
-    #[level(AgeCorrections)]
-    pub age: AddedField<AgeGroup>,
+    #[added(AgeCorrections)]
+    pub age: Option<AgeGroup>,
 }
 
 impl PutDetails {
@@ -65,7 +65,7 @@ impl PutDetails {
         if fields.contains(&DetailField::Phone) {
             context.record_phone_change(person, before.phone_verified);
         }
-        if let Some(age) = self.age.0.filter(|_| fields.contains(&DetailField::BirthDate)) {
+        if let Some(age) = self.age.filter(|_| fields.contains(&DetailField::BirthDate)) {
             context.correct_age_of_person(person, age);
         }
         if !fields.is_empty() {
@@ -84,8 +84,8 @@ pub struct VerifyPhone {
     /// The phone number that received the code, encrypted exactly as it is stored.
     pub phone: Encrypted,
     /// On whose word the phone is the person's.
-    #[level(CodeSignIn)]
-    pub attestation: AddedField<PhoneAttestation>,
+    #[added(CodeSignIn)]
+    pub attestation: Option<PhoneAttestation>,
 }
 
 impl VerifyPhone {
@@ -102,7 +102,7 @@ impl VerifyPhone {
 
         context.state.details.update_record(person, |details| {
             details.phone_verified = true;
-            details.phone_attestation = AddedField(self.attestation.0.map(Arc::new));
+            details.phone_attestation = self.attestation.map(Arc::new);
             details.last_used = context.moment;
         });
         context.emit(None, EventKind::Details(DetailsEvent::PhoneVerified { person }));

@@ -3,8 +3,7 @@
 use crate::events::EventKind;
 use crate::events::details::DetailsEvent;
 use crate::model::{
-    AddedField, AgeGroup, Case, CaseSummary, Encrypted, FacilityId, InitialSummary, ReasonStub,
-    Sealed,
+    AgeGroup, Case, CaseSummary, Encrypted, FacilityId, InitialSummary, ReasonStub, Sealed,
 };
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -21,11 +20,11 @@ pub struct PutSummary {
     /// The summary; `None` removes it.
     pub value: Option<Encrypted>,
     /// The age group that the summary's age requires, which the case's bed must suit.
-    #[level(AgeCorrections)]
-    pub age: AddedField<AgeGroup>,
+    #[added(AgeCorrections)]
+    pub age: Option<AgeGroup>,
     /// The summary with the whole of a long reason, of which `value` has only the start.
-    #[level(LongReasons)]
-    pub whole: AddedField<Sealed>,
+    #[added(LongReasons)]
+    pub whole: Option<Sealed>,
 }
 
 impl PutSummary {
@@ -34,7 +33,7 @@ impl PutSummary {
     /// [`Rejection::PersonErased`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let done = self.store(context, None)?;
-        if let Some(age) = self.age.0 {
+        if let Some(age) = self.age {
             context.correct_age_of_case(self.case, age);
         }
         Ok(done)
@@ -51,14 +50,14 @@ impl PutSummary {
         let person =
             patient.map(|id| context.state.people.person(id)).transpose()?.map(|(id, _)| id);
 
-        let whole = self.whole.0.as_ref().filter(|_| self.value.is_some());
+        let whole = self.whole.as_ref().filter(|_| self.value.is_some());
         let stub = whole.map(|value| ReasonStub::new(context.moment, value));
         let summary = self.value.clone().map(|value| CaseSummary {
             person,
             written_for: case,
             value,
-            request: AddedField(request),
-            whole: AddedField(stub),
+            request,
+            whole: stub,
         });
         context.state.details.put_summary(case, summary);
         if let Some((stub, value)) = stub.zip(whole) {
@@ -99,13 +98,13 @@ impl ApplyContext<'_> {
     pub(crate) fn put_initial_summary(
         &mut self,
         case: Case,
-        summary: &AddedField<Arc<InitialSummary>>,
+        summary: &Option<Arc<InitialSummary>>,
     ) {
-        if let Some(summary) = &summary.0 {
+        if let Some(summary) = &summary {
             let put = PutSummary {
                 case,
                 value: Some(summary.value.clone()),
-                age: AddedField(None),
+                age: None,
                 whole: summary.whole.clone(),
             };
             put.store(self, Some(summary.request)).ok();

@@ -3,7 +3,7 @@
 use crate::events::EventKind;
 use crate::limit_kind::Limit;
 use crate::limits::DISCLOSURES_MAX;
-use crate::model::{AddedField, Basis, InstitutionCode, PersonId, Purpose};
+use crate::model::{Basis, InstitutionCode, PersonId, Purpose};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
@@ -19,8 +19,8 @@ pub struct RecordDisclosures {
     /// The people whose data is read.
     pub disclosures: Vec<Disclosure>,
     /// The purpose of the read, unless it is booking.
-    #[level(NoteAccess)]
-    pub purpose: AddedField<Purpose>,
+    #[added(NoteAccess)]
+    pub purpose: Option<Purpose>,
 }
 
 /// One person whose data is read.
@@ -41,7 +41,7 @@ impl RecordDisclosures {
         }
 
         let institution = self.institution;
-        let purpose = self.purpose.0.unwrap_or(Purpose::Booking);
+        let purpose = self.purpose.unwrap_or(Purpose::Booking);
         for &Disclosure { person, basis } in &self.disclosures {
             if let Ok((person, _)) = context.state.people.person(person) {
                 context.emit(None, EventKind::Disclosed { person, institution, purpose, basis });

@@ -66,7 +66,7 @@ impl RegisterOwnPatient {
         let registrar = Some(context.state.institution_of(self.facility)?);
 
         context.register_person(self.person, PersonStatus::Registered, None)?;
-        context.state.people.update(self.person, |it| it.extras_mut().registrar.0 = registrar);
+        context.state.people.update(self.person, |it| it.extras_mut().registrar = registrar);
         Ok(Done::Person(self.person))
     }
 }

@@ -34,7 +34,7 @@ impl MergePatients {
         }
 
         let merge = MergePersons { duplicate, into };
-        let facility = context.caller.facility.0;
+        let facility = context.caller.facility;
         if !facility.is_some_and(|at| context.state.is_routine_merge(duplicate, into, at)) {
             return merge.apply(context);
         }
@@ -44,7 +44,7 @@ impl MergePatients {
         let done = merge.merge(context)?;
         for id in sessions {
             let now = context.moment;
-            context.state.people.update(id, |it| it.extras_mut().identified.0 = Some(now));
+            context.state.people.update(id, |it| it.extras_mut().identified = Some(now));
         }
         Ok(done)
     }
@@ -223,7 +223,7 @@ impl ReplaceCurp {
     /// [`Rejection::RecordInUse`], and those of a merge.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let state = &*context.state;
-        let facility = context.caller.facility.0.ok_or(Rejection::RoleMissing)?;
+        let facility = context.caller.facility.ok_or(Rejection::RoleMissing)?;
         let institution = state.institution_of(facility)?;
         let (person, record) = state.people.person(self.person)?;
         let owner = self.link.and_then(|link| state.people.find(&link));
@@ -247,7 +247,7 @@ impl ReplaceCurp {
             self.release_wrong_curp(context, person)?;
             context.state.people.update(person, |record| {
                 record.discard_proposal();
-                record.extras_mut().registrar.0 = Some(institution);
+                record.extras_mut().registrar = Some(institution);
             });
             context.end_sessions_and_links(person);
 

@@ -2,8 +2,7 @@
 
 use crate::limits::{REPRESENTATION_DAYS_MAX, REPRESENTATIVES_MAX, REPRESENTED_PEOPLE_MAX};
 use crate::model::{
-    AddedField, ConsentId, Day, Feature, Moment, PersonId, Representation, RepresentationKind,
-    Role, Witnesses,
+    ConsentId, Day, Feature, Moment, PersonId, Representation, RepresentationKind, Role, Witnesses,
 };
 use crate::operations::{AnswerConsentRequest, ConsentAnswer};
 use crate::state::ApplyContext;
@@ -25,7 +24,7 @@ impl Representation {
         let author = context.author.filter(|_| state.level.supports(Feature::WitnessedAuthority));
         let Some(author) = author else { return *self };
         let signed = |recorded_by, confirmed_by| Self {
-            witnesses: AddedField(Some(Witnesses { recorded_by, confirmed_by })),
+            witnesses: Some(Witnesses { recorded_by, confirmed_by }),
             ..*self
         };
         if author.role == Role::Operator {
@@ -122,7 +121,7 @@ impl ApplyContext<'_> {
     /// Checks that a representative may request this operation. Rejections:
     /// [`Rejection::NotRepresented`], [`Rejection::OnlyThePerson`].
     pub(crate) fn check_representative(&self, operation: &Operation) -> Result<(), Rejection> {
-        let Some(representative) = self.caller.representative.0 else { return Ok(()) };
+        let Some(representative) = self.caller.representative else { return Ok(()) };
         let representation = self.caller_representation().ok_or(Rejection::NotRepresented)?;
         let may_withdraw = |id: ConsentId| {
             let consent = self.state.legal_bases.consents.get(id.0);

@@ -1,6 +1,6 @@
 //! What follows from how a citizen's session began.
 
-use crate::model::{AddedField, CitizenSession, Feature, PersonId};
+use crate::model::{CitizenSession, Feature, PersonId};
 use crate::state::ApplyContext;
 use crate::{Operation, Rejection};
 use alloc::vec::Vec;
@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 impl ApplyContext<'_> {
     /// Rejects the operations of a counter session that would open records, or outlast it.
     pub(crate) fn check_session(&self, operation: &Operation) -> Result<(), Rejection> {
-        let is_at_counter = matches!(self.caller.session.0, Some(CitizenSession::AtCounter { .. }));
+        let is_at_counter = matches!(self.caller.session, Some(CitizenSession::AtCounter { .. }));
         let needs_the_person = matches!(
             operation,
             Operation::OpenAttachment(_)
@@ -31,8 +31,8 @@ impl ApplyContext<'_> {
         }
 
         for (number, mut code) in codes {
-            let is_caller = self.caller.session.0 == Some(CitizenSession::ByPhone { code: number });
-            code.changed_phone = AddedField(is_caller.then_some(true));
+            let is_caller = self.caller.session == Some(CitizenSession::ByPhone { code: number });
+            code.changed_phone = is_caller.then_some(true);
             self.state.sign_in_codes.insert(number, code);
         }
         self.end_sessions_of_phone(person);

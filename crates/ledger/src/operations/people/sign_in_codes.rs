@@ -5,7 +5,7 @@ use crate::limits::{
     CODE_GUESSES_MAX, CODE_VALID_SECONDS, SIGN_IN_CODE_INTERVAL_SECONDS, SIGN_IN_CODES_MAX,
     SIGN_IN_CODES_PER_PERSON_MAX, SIGN_IN_CODES_PER_PHONE_MAX,
 };
-use crate::model::{AddedField, PersonId, SignInCode};
+use crate::model::{PersonId, SignInCode};
 use crate::state::ApplyContext;
 use crate::{Done, Limit, Rejection};
 
@@ -56,7 +56,7 @@ impl IssueSignInCode {
             issued: now,
             guesses: 0,
             used_by: None,
-            changed_phone: AddedField(None),
+            changed_phone: None,
         });
         Ok(Done::Empty)
     }

@@ -5,8 +5,8 @@
 
 use crate::events::EventKind;
 use crate::model::{
-    AddedField, CancelledVisit, Commitment, CommitmentId, Ending, RecoveryAction, RecoveryItem,
-    RecoveryReason, RecoverySubject, Status,
+    CancelledVisit, Commitment, CommitmentId, Ending, RecoveryAction, RecoveryItem, RecoveryReason,
+    RecoverySubject, Status,
 };
 use crate::state::ApplyContext;
 use crate::{Done, Rejection, ScheduleEvent};
@@ -92,7 +92,7 @@ fn revert_move(context: &mut ApplyContext<'_>, missing: &Commitment) -> bool {
     context.state.worklist.put(RecoveryItem { reason: Some(RecoveryReason::Revived), ..item });
     // The planner sends the visit's time whenever its last message has other facts.
     context.state.commitments.update(id.0, |booking| {
-        if let Some(delivery) = &mut booking.extras_mut().delivery.0 {
+        if let Some(delivery) = &mut booking.extras_mut().delivery {
             delivery.message.facts_hash = !delivery.message.facts_hash;
         }
     });
@@ -111,7 +111,7 @@ fn store_as_cancelled(
     booking.status = Status::Ended(ending);
     booking.deadline = context.moment;
     // Without a series, the message is this visit's own.
-    booking.extras_mut().series = AddedField(None);
+    booking.extras_mut().series = None;
 
     let Commitment { place, person, .. } = booking;
     let state = &mut *context.state;
@@ -121,7 +121,7 @@ fn store_as_cancelled(
     state.details.touch(person, context.moment);
 
     let start = visit.start;
-    let provided = AddedField(None);
+    let provided = None;
     let ended = EventKind::Ended {
         commitment: id,
         place,
@@ -130,7 +130,7 @@ fn store_as_cancelled(
         person,
         start,
         provided,
-        time: AddedField(None),
+        time: None,
     };
     context.emit(context.facility_of_service(visit.service), ended);
 }

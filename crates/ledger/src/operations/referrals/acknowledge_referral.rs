@@ -46,7 +46,7 @@ impl AcknowledgeReferral {
         if referral.awaits_acknowledgement() {
             let receipt = WardReceipt { author, recorded: context.moment, by_telephone };
             context.state.update_referral(id, |referral| {
-                if let Some(acknowledgement) = &mut referral.acknowledgement.0 {
+                if let Some(acknowledgement) = &mut referral.acknowledgement {
                     acknowledgement.receipt = Some(receipt);
                 }
             });

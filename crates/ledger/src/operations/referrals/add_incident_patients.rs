@@ -6,9 +6,9 @@ use crate::events::referral::ReferralEvent;
 use crate::limit_kind::Limit;
 use crate::limits::{INCIDENT_PATIENTS_MAX, REFERRALS_MAX, SUSPENSION_SECONDS_MAX};
 use crate::model::{
-    AddedField, Author, CloseReason, FacilityId, Incident, IncidentId, IncidentMember,
-    IncidentProfile, Need, NeedKind, PersonId, PersonStatus, ReferralId, Role, Stage,
-    SuspensionReason, SuspensionTarget, Triage,
+    Author, CloseReason, FacilityId, Incident, IncidentId, IncidentMember, IncidentProfile, Need,
+    NeedKind, PersonId, PersonStatus, ReferralId, Role, Stage, SuspensionReason, SuspensionTarget,
+    Triage,
 };
 use crate::operations::catalogue::suspend::Suspend;
 use crate::outcome::Done;
@@ -49,8 +49,8 @@ pub struct IncidentPatient {
     /// The planned beds.
     pub initial_offering: InitialOffering,
     /// Set if the patient was found dead. Their referral closes at once, without a bed.
-    #[level(DeadCasualties)]
-    pub deceased: AddedField<bool>,
+    #[added(DeadCasualties)]
+    pub deceased: Option<bool>,
 }
 
 impl AddIncidentPatients {
@@ -80,7 +80,7 @@ impl AddIncidentPatients {
     }
 
     fn resolve(&self, context: &ApplyContext<'_>, author: Author) -> Result<Incident, Rejection> {
-        let office = context.caller.facility.0;
+        let office = context.caller.facility;
         match &self.target {
             IncidentTarget::Ongoing(id) => {
                 let incident = context.state.incident(*id).ok_or(Rejection::UnknownIncident)?;
@@ -155,7 +155,7 @@ impl IncidentPatient {
     /// Whether the patient was found dead.
     #[must_use]
     pub const fn is_deceased(&self) -> bool {
-        matches!(self.deceased.0, Some(true))
+        matches!(self.deceased, Some(true))
     }
 
     const fn need_at(&self, incident: &Incident) -> Need {
@@ -171,15 +171,15 @@ impl IncidentPatient {
             need: self.need_at(&member.incident),
             triage: Some(self.triage),
             suggested: None,
-            known_at: AddedField(None),
+            known_at: None,
             initial_offering: InitialOffering::default(),
-            summary: AddedField(None),
-            allow_conflict: AddedField(None),
+            summary: None,
+            allow_conflict: None,
         };
         let joined =
             ReferralEvent::JoinedIncident { incident: member.incident.id, number: member.number };
         let mut referral = request.build_referral(author, context.moment);
-        referral.member = AddedField(Some(Arc::new(member)));
+        referral.member = Some(Arc::new(member));
         let id = context.create_referral(referral);
         context.emit_referral_event(id, None, joined);
         if self.is_deceased() {

@@ -4,9 +4,7 @@ use crate::events::EventKind;
 use crate::events::referral::ReferralEvent;
 use crate::limit_kind::Limit;
 use crate::limits::{ARRIVAL_MARGIN_SECONDS, ARRIVAL_SECONDS_MAX};
-use crate::model::{
-    AddedField, Commitment, CommitmentId, Feature, Moment, Place, ReferralId, Stage,
-};
+use crate::model::{Commitment, CommitmentId, Feature, Moment, Place, ReferralId, Stage};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
@@ -97,13 +95,13 @@ impl AdvanceReferral {
             .then(|| context.extend_for_arrival(booking, announced, on_the_way));
         let announced = context.state.update_referral(self.referral, |referral| {
             referral.stage = stage;
-            referral.lost_ward = AddedField(None);
+            referral.lost_ward = None;
             referral.since = began;
             referral.escalated = None;
             // The sender has the new estimate from the crew. One with a link confirms by itself.
             if stage == Stage::Departed
                 && referral.crew().is_none()
-                && referral.coordination.0.is_some()
+                && referral.coordination.is_some()
             {
                 referral.coordination_mut().rerouted = false;
             }
@@ -112,12 +110,8 @@ impl AdvanceReferral {
             referral.announced_arrival
         });
         let at = context.facility_of(booking);
-        let advanced = ReferralEvent::Advanced {
-            stage,
-            commitment: booking,
-            announced,
-            arrived: AddedField(None),
-        };
+        let advanced =
+            ReferralEvent::Advanced { stage, commitment: booking, announced, arrived: None };
         context.emit_referral_event(self.referral, at, advanced);
         context.review_related_alerts(self.referral);
         context.referral_result(self.referral)
@@ -150,8 +144,7 @@ impl ApplyContext<'_> {
         self.state.commitments.update(booking.0, |booking| booking.overdue = false);
 
         let facility = self.locate_place(place).1;
-        let is_booking =
-            AddedField(self.state.level.supports(Feature::BookingExtensions).then_some(true));
+        let is_booking = self.state.level.supports(Feature::BookingExtensions).then_some(true);
         let extended = EventKind::Extended { commitment: booking, deadline, is_booking };
         self.emit(Some(facility), extended);
         Some(deadline)

@@ -1,6 +1,6 @@
 //! Record who an incident's patient is.
 
-use crate::model::{AddedField, AgeGroup, Link, PersonId, PersonStatus, ReferralId};
+use crate::model::{AgeGroup, Link, PersonId, PersonStatus, ReferralId};
 use crate::operations::{LinkPerson, MergePersons, RegisterPerson};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -16,12 +16,12 @@ pub struct IdentifyPatient {
     pub identity: PatientIdentity,
     /// An unused ID for the owner of an unregistered CURP. Without it, the patient's temporary
     /// record becomes permanent, which cannot be undone.
-    #[level(IdentificationUndo)]
-    pub register_as: AddedField<PersonId>,
+    #[added(IdentificationUndo)]
+    pub register_as: Option<PersonId>,
     /// The person's age group, if it contradicts the need. It replaces the need's, so that an
     /// unsuitable bed gets an alert. The patient keeps that bed until staff redirect them.
-    #[level(IdentificationUndo)]
-    pub age: AddedField<AgeGroup>,
+    #[added(IdentificationUndo)]
+    pub age: Option<AgeGroup>,
 }
 
 /// The identity of an incident's patient.
@@ -44,7 +44,7 @@ impl IdentifyPatient {
 
         let done = context.atomically(|context| self.identify(context, patient))?;
         let stated_age =
-            self.age.0.and_then(|age| context.state.replace_casualty_age(self.referral, age));
+            self.age.and_then(|age| context.state.replace_casualty_age(self.referral, age));
         if stated_age.is_some() {
             context.review_alert(self.referral);
         }
@@ -64,7 +64,7 @@ impl IdentifyPatient {
         patient: PersonId,
     ) -> Result<Done, Rejection> {
         let status = PersonStatus::Registered;
-        match (self.identity, self.register_as.0) {
+        match (self.identity, self.register_as) {
             (PatientIdentity::Known(into), _) => {
                 MergePersons { duplicate: patient, into }.apply(context)
             }

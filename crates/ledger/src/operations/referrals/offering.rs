@@ -10,8 +10,8 @@ use crate::limits::{
 };
 use crate::model::numbered::numbered;
 use crate::model::{
-    Acceptance, Action, AddedField, Decision, Moment, Offer, OfferAnswer, OfferKind, Place,
-    Referral, ReferralId, ServiceId, Stage, Text, Triage,
+    Acceptance, Action, Decision, Moment, Offer, OfferAnswer, OfferKind, Place, Referral,
+    ReferralId, ServiceId, Stage, Text, Triage,
 };
 use crate::operations::bookings::hold::{GrantOptions, Hold, HoldOrBook};
 use crate::rejection::Rejection;
@@ -40,11 +40,11 @@ pub struct Offering {
     pub decision: Arc<Decision>,
     /// If set, the candidate beds are ranked again by the emergency queues at the time of the
     /// commit. Those whose cost then exceeds this many seconds are dropped.
-    #[level(EmergencyQueues)]
-    pub rerank_within: AddedField<u32>,
+    #[added(EmergencyQueues)]
+    pub rerank_within: Option<u32>,
     /// For a routine referral's held slot, the deadlines that replace `seconds`.
-    #[level(RoutineReferrals)]
-    pub deadlines: AddedField<Arc<AnswerDeadlines>>,
+    #[added(RoutineReferrals)]
+    pub deadlines: Option<Arc<AnswerDeadlines>>,
 }
 
 /// When facilities must answer. The proposer counts their working days, because the ledger has no
@@ -106,7 +106,7 @@ impl Offering {
         if self.mode == OfferMode::Notified && !context.state.is_emergency_referral(&referral) {
             return Err(Rejection::NotAnEmergency);
         }
-        if let Some(max_cost) = self.rerank_within.0 {
+        if let Some(max_cost) = self.rerank_within {
             return self.rerank(context, &referral, max_cost)?.make_offers(context, id, round);
         }
         let services = self.candidate_services(context, &referral)?;
@@ -173,7 +173,7 @@ impl Offering {
         context: &ApplyContext<'_>,
         referral: &Referral,
     ) -> Result<Vec<ServiceId>, Rejection> {
-        let need = referral.need.for_treatment(self.decision.treatment.0);
+        let need = referral.need.for_treatment(self.decision.treatment);
         let services = self.candidates.iter().map(|place| {
             let service = context.state.service_id_of(*place)?;
             if !self.widened && referral.skipped_services.contains(&service) {
@@ -216,7 +216,7 @@ impl Offering {
                     deadline,
                     arrival_seconds: self.arrival_seconds,
                     answer: OfferAnswer::Open,
-                    basis: AddedField(basis),
+                    basis,
                 }),
                 Err(refusal) => left_out.push(refusal),
             }
@@ -249,7 +249,7 @@ impl Offering {
             build_hold_request(referral, candidates, terms, self.arrival_seconds)
         };
         let mut options = GrantOptions::default();
-        if let Some(deadlines) = &self.deadlines.0
+        if let Some(deadlines) = &self.deadlines
             && context.state.answer_working_days(referral).is_some()
         {
             options.deadlines = &deadlines.by_candidate;
@@ -282,7 +282,7 @@ impl Offering {
             _ => (OfferKind::Held(taken), OfferAnswer::Open),
         };
         let arrival_seconds = self.arrival_seconds;
-        let basis = AddedField(context.crossing(taken).map(|crossing| crossing.basis));
+        let basis = context.crossing(taken).map(|crossing| crossing.basis);
         Ok(Offer { number: 0, service, place, kind, deadline, arrival_seconds, answer, basis })
     }
 
@@ -326,7 +326,7 @@ impl ApplyContext<'_> {
     pub(crate) fn emit_offer(&mut self, id: ReferralId, number: u32) {
         let record = self.state.referrals.records.get(id.0);
         let Some(offer) = record.and_then(|record| record.offer(number)).copied() else { return };
-        let Offer { service, place, kind, deadline, basis: AddedField(basis), .. } = offer;
+        let Offer { service, place, kind, deadline, basis, .. } = offer;
         let facility = self.facility_of_service(service);
         let offered =
             ReferralEvent::Offered { offer: number, service, place, kind, deadline, basis };

@@ -2,7 +2,7 @@
 
 use super::offering::{InitialOffering, OfferMode, Offering};
 use crate::events::referral::ReferralEvent;
-use crate::model::{AddedField, Ending, Moment, Place, ReferralId, ServiceId, Stage};
+use crate::model::{Ending, Moment, Place, ReferralId, ServiceId, Stage};
 use crate::outcome::Done;
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
@@ -63,7 +63,7 @@ impl RedirectReferral {
         if let Some(previous) = referral.pending_booking() {
             context.end_commitment(previous, Ending::Transferred);
         }
-        context.state.update_referral(id, |referral| referral.lost_ward = AddedField(None));
+        context.state.update_referral(id, |referral| referral.lost_ward = None);
         offering.record_offers(context, id, referral.round, vec![offer]);
         if referral.stage == Stage::Departed {
             resume_transit(context, id);
@@ -81,11 +81,7 @@ pub(crate) fn resume_transit(context: &mut ApplyContext<'_>, id: ReferralId) {
         referral.commitment
     });
     let Some(commitment) = booking else { unreachable!("the bed was just booked") };
-    let event = ReferralEvent::Advanced {
-        stage,
-        commitment,
-        announced: Moment::ZERO,
-        arrived: AddedField(None),
-    };
+    let event =
+        ReferralEvent::Advanced { stage, commitment, announced: Moment::ZERO, arrived: None };
     context.emit_referral_event(id, context.facility_of(commitment), event);
 }

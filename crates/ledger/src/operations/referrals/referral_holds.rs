@@ -3,8 +3,7 @@
 
 use crate::events::referral::ReferralEvent;
 use crate::model::{
-    Action, AddedField, Basis, CommitmentId, Moment, OfferAnswer, OfferKind, Place, Referral,
-    ReferralId, Stage,
+    Action, Basis, CommitmentId, Moment, OfferAnswer, OfferKind, Place, Referral, ReferralId, Stage,
 };
 use crate::operations::bookings::hold::{GrantOptions, Hold, HoldItem, HoldOrBook};
 use crate::outcome::Granted;
@@ -26,11 +25,11 @@ pub(crate) fn build_hold_request(
         person: referral.person,
         triage: referral.urgency(),
         request_consent: matches!(terms, HoldOrBook::Hold { .. }),
-        allow_conflict: AddedField(None),
+        allow_conflict: None,
         overcapacity: None,
-        agreed: AddedField(None),
-        visit: AddedField(None),
-        summary: AddedField(None),
+        agreed: None,
+        visit: None,
+        summary: None,
     }
 }
 

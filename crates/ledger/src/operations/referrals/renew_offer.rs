@@ -2,9 +2,7 @@
 
 use super::referral_holds::build_hold_request;
 use crate::limits::ROUTINE_CONSENT_SECONDS_MIN;
-use crate::model::{
-    AddedField, BasisKind, Ending, Offer, OfferAnswer, OfferKind, Place, ReferralId, Stage,
-};
+use crate::model::{BasisKind, Ending, Offer, OfferAnswer, OfferKind, Place, ReferralId, Stage};
 use crate::operations::bookings::hold::{GrantOptions, HoldOrBook};
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
@@ -73,7 +71,7 @@ impl ApplyContext<'_> {
             kind: OfferKind::Held(hold),
             deadline: self.state.find_commitment(hold)?.deadline,
             answer: OfferAnswer::Open,
-            basis: AddedField(self.crossing(hold).map(|crossing| crossing.basis)),
+            basis: self.crossing(hold).map(|crossing| crossing.basis),
             ..*offer
         };
 

@@ -1,7 +1,7 @@
 //! Undo the early close of a referral.
 
 use crate::events::referral::ReferralEvent;
-use crate::model::{AddedField, CommitmentId, Ending, Referral, ReferralId, Text};
+use crate::model::{CommitmentId, Ending, Referral, ReferralId, Text};
 use crate::operations::Correct;
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -32,7 +32,7 @@ impl ReopenReferral {
             return Err(Rejection::NothingToCorrect);
         }
         check_patient(context.state, id, referral)?;
-        let booking = referral.before_close.0.and_then(|ended| ended.commitment);
+        let booking = referral.before_close.and_then(|ended| ended.commitment);
 
         context.emit_referral_event(id, None, ReferralEvent::CloseUndone);
         match booking {
@@ -67,8 +67,8 @@ fn restore_or_search(context: &mut ApplyContext<'_>, id: ReferralId, commitment:
     }
 
     context.state.update_referral(id, |referral| {
-        referral.before_close = AddedField(None);
-        referral.lost_ward = AddedField(referral.accepted_offer().map(|offer| offer.service));
+        referral.before_close = None;
+        referral.lost_ward = referral.accepted_offer().map(|offer| offer.service);
     });
     context.search_again(id);
     context.emit_referral_event(id, None, ReferralEvent::Reopened { commitment, ending });

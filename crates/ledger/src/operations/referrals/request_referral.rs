@@ -5,8 +5,8 @@ use crate::events::referral::ReferralEvent;
 use crate::limit_kind::Limit;
 use crate::limits::{REFERRALS_MAX, REFERRALS_PER_PERSON_MAX, URGENT_REFERRALS_PER_PERSON_MAX};
 use crate::model::{
-    AddedField, Author, Case, FacilityId, Feature, InitialSummary, Moment, Need, PersonId,
-    Referral, ReferralId, Role, Stage, Suggestion, Triage,
+    Author, Case, FacilityId, Feature, InitialSummary, Moment, Need, PersonId, Referral,
+    ReferralId, Role, Stage, Suggestion, Triage,
 };
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -31,18 +31,18 @@ pub struct RequestReferral {
     /// The triage level suggested by a rule set.
     pub suggested: Option<Suggestion>,
     /// The facility where the patient is already known; the origin by default.
-    #[level(Base)]
-    pub known_at: AddedField<FacilityId>,
+    #[added(Base)]
+    pub known_at: Option<FacilityId>,
     /// The result of a search for places made before this command, so that offers can be made in
     /// the same commit.
     pub initial_offering: InitialOffering,
     /// The summary for the receiving facility.
-    #[level(InitialSummaries)]
-    pub summary: AddedField<Arc<InitialSummary>>,
+    #[added(InitialSummaries)]
+    pub summary: Option<Arc<InitialSummary>>,
     /// Whether the patient needs this bed as well as one that the sender booked directly, or in
     /// another area.
-    #[level(DirectTransfers)]
-    pub allow_conflict: AddedField<bool>,
+    #[added(DirectTransfers)]
+    pub allow_conflict: Option<bool>,
 }
 
 impl RequestReferral {
@@ -65,7 +65,7 @@ impl RequestReferral {
         }
         // The facility where the patient is already known (`known_at`) must exist, but may be
         // closed.
-        if self.known_at.0.is_some_and(|id| context.state.facilities.get(id.0.into()).is_none()) {
+        if self.known_at.is_some_and(|id| context.state.facilities.get(id.0.into()).is_none()) {
             return Err(Rejection::UnknownFacility);
         }
         // With a policy in force, this rejects an unregistered person, or a missing one if the
@@ -78,14 +78,14 @@ impl RequestReferral {
         let mut referral = self.build_referral(author, context.moment);
         referral.person = person;
         if context.state.level.supports(Feature::OneBed) {
-            referral.additional.0 = self.allow_conflict.0.filter(|is_allowed| *is_allowed);
+            referral.additional = self.allow_conflict.filter(|is_allowed| *is_allowed);
         }
         let offering = self.initial_offering.0.as_ref();
         let has_bed = offering.is_some_and(|offering| !offering.candidates.is_empty());
         if let Some(id) = context.state.repeated_referral(&referral, has_bed, context.moment) {
             return self.repeat(context, id, &referral);
         }
-        if self.allow_conflict.0 != Some(true) {
+        if self.allow_conflict != Some(true) {
             context.check_no_direct_bed(&referral)?;
         }
         // A person may have more open referrals when the new one is an emergency, so that old
@@ -125,9 +125,9 @@ impl RequestReferral {
                 && referral.stage.is_on_the_way()
                 && let Some(decision) = &mut referral.decision
             {
-                Arc::make_mut(decision).treatment = AddedField(primary);
+                Arc::make_mut(decision).treatment = primary;
             }
-            if request.need.onset.0.is_some() {
+            if request.need.onset.is_some() {
                 referral.use_limit_of(primary);
             }
             referral.round += 1;
@@ -139,7 +139,7 @@ impl RequestReferral {
             if request.urgency() < referral.urgency() {
                 referral.triage = request.triage;
                 referral.suggested = request.suggested.or(referral.suggested);
-                referral.triaged_by = AddedField(Some(request.author));
+                referral.triaged_by = Some(request.author);
             }
             [
                 ReferralEvent::Requested { origin: referral.origin, need: referral.need },
@@ -184,16 +184,16 @@ impl RequestReferral {
             skipped_services: Vec::new(),
             decision: None,
             known_at: self.known_at,
-            triaged_by: AddedField(None),
-            unconfirmed_emergency: AddedField(None),
-            coordination: AddedField(None),
-            lost_ward: AddedField(None),
-            watch: AddedField(None),
-            before_close: AddedField(None),
-            acknowledgement: AddedField(None),
-            member: AddedField(None),
-            notes: AddedField(None),
-            additional: AddedField(None),
+            triaged_by: None,
+            unconfirmed_emergency: None,
+            coordination: None,
+            lost_ward: None,
+            watch: None,
+            before_close: None,
+            acknowledgement: None,
+            member: None,
+            notes: None,
+            additional: None,
         }
     }
 }

@@ -2,7 +2,7 @@
 //! same queues; only the log orders them.
 
 use super::offering::Offering;
-use crate::model::{AddedField, Place, Referral};
+use crate::model::{Place, Referral};
 use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::sync::Arc;
@@ -16,7 +16,7 @@ impl Offering {
         referral: &Referral,
         max_cost: u32,
     ) -> Result<Self, Rejection> {
-        let mut reranked = Self { rerank_within: AddedField(None), ..self.clone() };
+        let mut reranked = Self { rerank_within: None, ..self.clone() };
         let rows = &mut Arc::make_mut(&mut reranked.decision).rows;
         let now = context.moment;
         let class = context.state.queue_class(referral);

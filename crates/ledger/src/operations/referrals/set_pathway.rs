@@ -3,8 +3,8 @@
 use crate::events::referral::ReferralEvent;
 use crate::limit_kind::Limit;
 use crate::model::{
-    AddedField, BedArea, Feature, FeatureLevel, Moment, Need, NeedKind, Pathway, Referral,
-    ReferralId, Treatment,
+    BedArea, Feature, FeatureLevel, Moment, Need, NeedKind, Pathway, Referral, ReferralId,
+    Treatment,
 };
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -22,8 +22,8 @@ pub struct SetPathway {
     /// The first symptom or the diagnosis; `None` keeps the current one, if the pathway is kept.
     pub onset: Option<Moment>,
     /// Whether staff say that no pathway applies. The other two fields are then ignored.
-    #[level(PathwayAnswers)]
-    pub decline: AddedField<bool>,
+    #[added(PathwayAnswers)]
+    pub decline: Option<bool>,
 }
 
 impl SetPathway {
@@ -65,12 +65,12 @@ impl SetPathway {
     /// Returns the corrected need, in which a chosen pathway replaces a general bed. Returns `None`
     /// for an onset without a pathway.
     fn corrected(&self, current: Need, level: FeatureLevel) -> Option<Need> {
-        if self.decline.0 == Some(true) {
+        if self.decline == Some(true) {
             return Some(current.with_pathway_declined());
         }
 
-        let pathway = AddedField(Some(self.pathway.or(current.pathway.0)?));
-        let mut need = Need { pathway, onset: AddedField(self.onset), ..current };
+        let pathway = Some(self.pathway.or(current.pathway)?);
+        let mut need = Need { pathway, onset: self.onset, ..current };
         if let NeedKind::Bed { area: area @ BedArea::General, .. } = &mut need.kind
             && self.pathway.is_some()
             && level.supports(Feature::PathwayAnswers)
@@ -87,11 +87,11 @@ impl Referral {
     /// Makes the destination answer for another pathway's preferred treatment.
     fn expect_treatment(&mut self, primary: Option<Treatment>) {
         if let Some(decision) = &mut self.decision {
-            Arc::make_mut(decision).treatment = AddedField(primary);
+            Arc::make_mut(decision).treatment = primary;
         }
 
         let required = self.expected_capabilities();
-        if let Some(watch) = &mut self.watch.0 {
+        if let Some(watch) = &mut self.watch {
             watch.declared = required;
             watch.was_in_time = primary.is_some();
         }
@@ -101,7 +101,7 @@ impl Referral {
     pub(super) fn use_limit_of(&mut self, primary: Option<Treatment>) {
         if let Some(primary) = primary
             && let Some(decision) = &mut self.decision
-            && let Some(treatment) = &mut Arc::make_mut(decision).treatment.0
+            && let Some(treatment) = &mut Arc::make_mut(decision).treatment
         {
             treatment.limit_seconds = primary.limit_seconds;
         }

@@ -5,8 +5,8 @@ use super::redirect_referral::RedirectReferral;
 use crate::events::EventKind;
 use crate::events::referral::ReferralEvent;
 use crate::model::{
-    AddedField, Author, CommitmentId, Feature, OfferAnswer, OfferKind, Place, Referral, ReferralId,
-    Role, Stage, Suggestion, Triage,
+    Author, CommitmentId, Feature, OfferAnswer, OfferKind, Place, Referral, ReferralId, Role,
+    Stage, Suggestion, Triage,
 };
 use crate::outcome::Done;
 use crate::rejection::Rejection;
@@ -114,7 +114,7 @@ impl TriageReferral {
         }
         // Start a new round, so that search results computed for the previous urgency are rejected.
         changed.round += 1;
-        changed.triaged_by = AddedField(Some(author));
+        changed.triaged_by = Some(author);
         if referral.stage == Stage::Requested {
             changed.stage = Stage::Searching;
             changed.escalated = None;
@@ -138,12 +138,12 @@ impl ApplyContext<'_> {
     /// only changes the level of an emergency has not declared it.
     fn attribute_emergency(&self, before: &Referral, after: &mut Referral) {
         let state = &*self.state;
-        after.unconfirmed_emergency.0 = None;
+        after.unconfirmed_emergency = None;
         if !state.level.supports(Feature::NoteAccess) || !state.is_emergency_referral(after) {
             return;
         }
 
-        let facilities = before.managing_facility().zip(self.caller.facility.0);
+        let facilities = before.managing_facility().zip(self.caller.facility);
         let is_sender =
             self.author.is_some_and(|it| it == before.author || it.role == Role::Operator)
                 || facilities.is_some_and(|(sender, own)| {
@@ -151,14 +151,14 @@ impl ApplyContext<'_> {
                 });
 
         if is_sender {
-            if before.unconfirmed_emergency.0.is_some() {
-                after.triaged_by.0 = self.author;
+            if before.unconfirmed_emergency.is_some() {
+                after.triaged_by = self.author;
             }
         } else if state.is_emergency_referral(before) {
             after.triaged_by = before.triaged_by;
             after.unconfirmed_emergency = before.unconfirmed_emergency;
         } else {
-            after.unconfirmed_emergency.0 = Some(true);
+            after.unconfirmed_emergency = Some(true);
         }
     }
 }
@@ -201,7 +201,7 @@ impl ApplyContext<'_> {
             if let OfferKind::Held(hold) = kind {
                 self.state.set_deadline(hold, deadline);
                 let at = self.facility_of(hold);
-                let is_booking = AddedField(None);
+                let is_booking = None;
                 self.emit(at, EventKind::Extended { commitment: hold, deadline, is_booking });
             }
             self.emit_offer(id, number);
@@ -256,7 +256,7 @@ impl ApplyContext<'_> {
                 offer.kind = OfferKind::Notified(hold);
                 offer.answer = OfferAnswer::Accepted;
                 offer.deadline = deadline;
-                offer.basis = AddedField(basis);
+                offer.basis = basis;
             }
         });
         self.emit_offer(id, number);

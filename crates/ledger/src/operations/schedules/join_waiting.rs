@@ -1,9 +1,7 @@
 //! Join the waiting list of a service.
 
 use crate::limits::{UTC_OFFSETS_MAX, WAITING_ENTRIES_MAX, WAITING_SECONDS_MAX};
-use crate::model::{
-    AddedField, Ending, Feature, Moment, PersonId, ServiceId, WaitingEntry, WaitingHours,
-};
+use crate::model::{Ending, Feature, Moment, PersonId, ServiceId, WaitingEntry, WaitingHours};
 use crate::state::ApplyContext;
 use crate::{Done, Limit, Rejection};
 use alloc::sync::Arc;
@@ -22,8 +20,8 @@ pub struct JoinWaiting {
     /// The latest acceptable slot start (exclusive), capped at a year ahead.
     pub latest: Moment,
     /// The days and hours that suit the patient; unset for all.
-    #[level(WaitingHours)]
-    pub hours: AddedField<Arc<WaitingHours>>,
+    #[added(WaitingHours)]
+    pub hours: Option<Arc<WaitingHours>>,
 }
 
 impl JoinWaiting {
@@ -62,7 +60,7 @@ impl JoinWaiting {
                 hours,
             },
         };
-        let offsets = entry.hours.0.as_ref().map_or(0, |hours| hours.offsets.len());
+        let offsets = entry.hours.as_ref().map_or(0, |hours| hours.offsets.len());
         if latest <= entry.earliest_offer_start(now) || offsets > UTC_OFFSETS_MAX {
             return Err(Rejection::OutOfBounds { bound: Limit::WaitingTime });
         }

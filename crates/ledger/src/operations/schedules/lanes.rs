@@ -83,10 +83,9 @@ impl ScheduleLayout<'_> {
 
     fn validate_sessions(self) -> Result<(), Rejection> {
         let Some(Sessions { list, .. }) = self.sessions else { return Ok(()) };
-        let times = list
-            .iter()
-            .flat_map(|item| [item.from, item.until].map(|at| (item.practitioner.0, at)));
-        let single = list.iter().all(|item| item.weekly.0.is_none());
+        let times =
+            list.iter().flat_map(|item| [item.from, item.until].map(|at| (item.practitioner, at)));
+        let single = list.iter().all(|item| item.weekly.is_none());
         if !times.is_sorted() || !single || list.len() as u64 > SLOTS_PER_SCHEDULE_MAX {
             return Err(INVALID_SCHEDULE);
         }

@@ -5,8 +5,8 @@ use super::reconcile::ReconcilePlan;
 use crate::digest::{Digester, Digestible};
 use crate::limits::LISTED_CONFLICTS_MAX;
 use crate::model::{
-    AddedField, AgendaShape, ChangeKind, CommitmentId, Feature, Practitioners, Revision, Schedule,
-    ServiceId, Sessions, Timetable, UndoAction, UndoSubject,
+    AgendaShape, ChangeKind, CommitmentId, Feature, Practitioners, Revision, Schedule, ServiceId,
+    Sessions, Timetable, UndoAction, UndoSubject,
 };
 use crate::state::ApplyContext;
 use crate::{Done, Limit, Rejection, ScheduleEvent};
@@ -27,12 +27,12 @@ pub struct PutSchedule {
     pub shapes: Vec<AgendaShape>,
     /// The quotas of the slots in `shapes`, and the highest overbooking percentage that the clinic
     /// accepts.
-    #[level(Quotas)]
-    pub sessions: AddedField<Sessions>,
+    #[added(Quotas)]
+    pub sessions: Option<Sessions>,
     /// The practitioner of each entry in `shapes`. If set, `shapes` needs to be in time order only
     /// per practitioner.
-    #[level(PractitionerResources)]
-    pub practitioners: AddedField<Practitioners>,
+    #[added(PractitionerResources)]
+    pub practitioners: Option<Practitioners>,
     /// Whether to apply the schedule even if it removes slots that are already booked.
     pub allow_stranding: bool,
 }
@@ -50,8 +50,8 @@ impl PutSchedule {
         ScheduleLayout {
             horizon: &self.timetable.horizon,
             shapes: &self.shapes,
-            practitioners: self.practitioners.0.as_ref(),
-            sessions: self.sessions.0.as_ref(),
+            practitioners: self.practitioners.as_ref(),
+            sessions: self.sessions.as_ref(),
         }
     }
 
@@ -64,7 +64,7 @@ impl PutSchedule {
         let clinic = context.state.require_open_clinic(service)?;
         let facility = clinic.facility;
         let after = Arc::new(self.timetable.schedule.hours());
-        let before = Arc::new(match &clinic.timetable.0 {
+        let before = Arc::new(match &clinic.timetable {
             Some(existing) => existing.schedule.hours(),
             None => Schedule { shifts: Vec::new(), ..after.hours() },
         });
@@ -82,7 +82,7 @@ impl PutSchedule {
     pub(crate) fn write(&self, context: &mut ApplyContext<'_>) -> Result<(), Rejection> {
         let service = self.service;
         let requested = &*self.timetable;
-        let existing = context.state.require_open_clinic(service)?.timetable.0.as_ref();
+        let existing = context.state.require_open_clinic(service)?.timetable.as_ref();
         if existing.map_or(Revision::ZERO, |existing| existing.version) != requested.version {
             return Err(Rejection::ScheduleMoved);
         }
@@ -95,7 +95,7 @@ impl PutSchedule {
         let timetable = Arc::new(Timetable { version: context.revision, ..requested.clone() });
         context.apply_schedule_event(ScheduleEvent::Put { service, timetable });
         plan.apply_changes(context);
-        context.set_sessions(service, None, self.sessions.0.as_ref());
+        context.set_sessions(service, None, self.sessions.as_ref());
         context.retry_lost_bookings(service);
         context.book_pending_visits(service);
         Ok(())

@@ -93,7 +93,7 @@ impl ReconcilePlan {
         // Reject a command that shortens the period open for booking. The days that it cuts off
         // would later be opened a second time, which would duplicate any of their slots that had
         // been removed from the schedule.
-        let open = record.timetable.0.as_ref().map_or(Moment::ZERO, |record| record.horizon.until);
+        let open = record.timetable.as_ref().map_or(Moment::ZERO, |record| record.horizon.until);
         if is_weekly && layout.horizon.until < open {
             return Err(Rejection::OutOfBounds { bound: Limit::Schedule });
         }

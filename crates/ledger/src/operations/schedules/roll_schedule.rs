@@ -3,8 +3,7 @@
 use super::lanes::ScheduleLayout;
 use super::reconcile::ReconcilePlan;
 use crate::model::{
-    AddedField, AgendaId, AgendaShape, Horizon, Moment, Practitioners, Revision, ServiceId,
-    Sessions,
+    AgendaId, AgendaShape, Horizon, Moment, Practitioners, Revision, ServiceId, Sessions,
 };
 use crate::state::ApplyContext;
 use crate::{Done, Rejection, ScheduleEvent};
@@ -25,12 +24,12 @@ pub struct RollSchedule {
     pub shapes: Vec<AgendaShape>,
     /// The quotas of the slots in `shapes`, and the highest overbooking percentage that the clinic
     /// accepts.
-    #[level(Quotas)]
-    pub sessions: AddedField<Sessions>,
+    #[added(Quotas)]
+    pub sessions: Option<Sessions>,
     /// The practitioner of each entry in `shapes`. If set, `shapes` needs to be in time order only
     /// per practitioner.
-    #[level(PractitionerResources)]
-    pub practitioners: AddedField<Practitioners>,
+    #[added(PractitionerResources)]
+    pub practitioners: Option<Practitioners>,
 }
 
 impl RollSchedule {
@@ -38,8 +37,8 @@ impl RollSchedule {
         ScheduleLayout {
             horizon: &self.horizon,
             shapes: &self.shapes,
-            practitioners: self.practitioners.0.as_ref(),
-            sessions: self.sessions.0.as_ref(),
+            practitioners: self.practitioners.as_ref(),
+            sessions: self.sessions.as_ref(),
         }
     }
 
@@ -53,7 +52,6 @@ impl RollSchedule {
             .state
             .require_open_clinic(service)?
             .timetable
-            .0
             .as_ref()
             .ok_or(Rejection::NoSchedule)?;
         if timetable.version != self.version || context.moment < timetable.horizon.next {
@@ -65,7 +63,7 @@ impl RollSchedule {
             .apply_schedule_event(ScheduleEvent::Rolled { service, horizon: self.horizon.clone() });
         let first = AgendaId(context.state.next_agenda);
         plan.apply_changes(context);
-        context.set_sessions(service, Some(first), self.sessions.0.as_ref());
+        context.set_sessions(service, Some(first), self.sessions.as_ref());
         context.retry_lost_bookings(service);
         context.book_pending_visits(service);
         Ok(Done::Empty)

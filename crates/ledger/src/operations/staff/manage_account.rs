@@ -33,7 +33,7 @@ impl InviteAccount {
         let id = existing.map_or(self.account, |(id, _)| id);
         let mut profile = self.profile.clone();
         if let Some((_, existing)) = existing {
-            profile.job = profile.job.or(&existing.profile.job);
+            profile.job = profile.job.or(existing.profile.job);
         }
         if !state.may_invite(caller, works_at, (id, &profile)) {
             return Err(Rejection::NotAccountManager);
@@ -62,7 +62,7 @@ impl InviteAccount {
     /// [`Rejection::NotAccountManager`], [`Rejection::UsernameTaken`],
     /// [`Rejection::CatalogueFull`].
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
-        let caller = (context.author.ok_or(Rejection::RoleMissing)?, context.caller.facility.0);
+        let caller = (context.author.ok_or(Rejection::RoleMissing)?, context.caller.facility);
         match self.check(context.state, caller, context.moment)? {
             None => {
                 context.state.accounts.make_room(self.profile.facility, context.moment)?;
@@ -71,11 +71,11 @@ impl InviteAccount {
             }
             Some((id, AccountStatus::Expired)) => {
                 let former = context.state.accounts.get(id).map(|account| account.profile.job);
-                let job = self.profile.job.or(&former.unwrap_or_default());
+                let job = self.profile.job.or(former.unwrap_or_default());
                 context.invite_account(id, AccountProfile { job, ..self.profile.clone() });
             }
-            Some((id, _)) if self.profile.job.0.is_some() => {
-                context.set_account_job(id, self.profile.job.0);
+            Some((id, _)) if self.profile.job.is_some() => {
+                context.set_account_job(id, self.profile.job);
             }
             Some(_) => {}
         }
@@ -106,7 +106,7 @@ impl ReinviteAccount {
             manager: self.manager.unwrap_or(former.manager),
             ..former.clone()
         };
-        let may_invite = |to| context.state.may_invite(caller, context.caller.facility.0, (id, to));
+        let may_invite = |to| context.state.may_invite(caller, context.caller.facility, (id, to));
         if !(may_invite(&former) && may_invite(&profile)) {
             return Err(Rejection::NotAccountManager);
         }
@@ -172,7 +172,7 @@ pub(super) fn find_managed_account(
 ) -> Result<(Author, AccountId, Account), Rejection> {
     let caller = context.author.ok_or(Rejection::RoleMissing)?;
     let state = &*context.state;
-    let works_at = context.caller.facility.0;
+    let works_at = context.caller.facility;
     let found = state.accounts.by_username(username);
     let (id, account) = found
         .filter(|(_, account)| state.may_revoke_at(caller, works_at, account.profile.facility))

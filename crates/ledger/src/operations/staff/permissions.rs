@@ -22,7 +22,7 @@ impl SetAccountPermissions {
         let permissions = self.permissions.unwrap_or_else(|| account.profile.default_permissions());
         context.state.check_grant(caller, &account, permissions)?;
 
-        if account.permissions.0 != self.permissions {
+        if account.permissions != self.permissions {
             context.set_permissions(account.profile.login(id), self.permissions);
         }
         Ok(Done::Empty)

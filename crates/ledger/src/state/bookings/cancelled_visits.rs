@@ -38,7 +38,7 @@ impl State {
             self.cancelled_visits.retained.remove(&(old.start, id));
         }
         self.cancelled_visits.insert(id, visit);
-        self.commitments.update(id.0, |booking| booking.extras_mut().cancelled_visit.0 = visit);
+        self.commitments.update(id.0, |booking| booking.extras_mut().cancelled_visit = visit);
     }
 
     /// Returns the number of ended commitments that have not been evicted.
@@ -114,7 +114,7 @@ impl ApplyContext<'_> {
 
 /// Whether a call has announced the cancellation.
 fn was_called(booking: &Commitment) -> bool {
-    let called = booking.extras().called.0;
+    let called = booking.extras().called;
     called.is_some_and(|at| at >= booking.deadline)
 }
 

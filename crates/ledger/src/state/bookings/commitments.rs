@@ -110,7 +110,7 @@ impl ApplyContext<'_> {
     pub fn sending_facility(&self) -> Option<FacilityId> {
         let is_desk = self.author.is_some_and(|author| author.role == Role::Desk);
         if is_desk && self.state.level.supports(Feature::DirectTransfers) {
-            self.caller.facility.0
+            self.caller.facility
         } else {
             None
         }
@@ -120,7 +120,7 @@ impl ApplyContext<'_> {
     pub fn is_sender(&self, author: Option<Author>, origin: Option<FacilityId>) -> bool {
         let origin = origin.map(|id| self.state.surviving_facility(id));
         author.is_some() && author == self.author
-            || origin.is_some() && origin == self.caller.facility.0
+            || origin.is_some() && origin == self.caller.facility
     }
 
     fn is_sending_desk(&self, commitment: &Commitment) -> bool {
@@ -136,7 +136,7 @@ impl ApplyContext<'_> {
         if !self.author.is_some_and(other) {
             return false;
         }
-        let caller_facility = self.caller.facility.0;
+        let caller_facility = self.caller.facility;
         caller_facility.is_some_and(|caller_facility| self.facility_of(id) != Some(caller_facility))
     }
 
@@ -145,7 +145,7 @@ impl ApplyContext<'_> {
         let is_colleague = self.state.level.supports(Feature::SharedReferrals)
             && caller.role == Role::Desk
             && referral.managing_facility().is_some_and(|origin| {
-                self.caller.facility.0 == Some(self.state.responsible_facility(origin))
+                self.caller.facility == Some(self.state.responsible_facility(origin))
             });
         may_act_on_commitment(referral.author, Some(caller))
             || is_colleague

@@ -3,9 +3,8 @@
 use crate::events::referral::ReferralEvent;
 use crate::limits::{CLOSED_REFERRAL_RETENTION_SECONDS, REPLY_RETENTION_SECONDS};
 use crate::model::{
-    AddedField, Agenda, AgendaId, CloseReason, Commitment, CommitmentId, EndedReferral, Ending,
-    Feature, Moment, Offer, OfferAnswer, OfferKind, Place, Referral, ReferralId, SlotId, Stage,
-    Status,
+    Agenda, AgendaId, CloseReason, Commitment, CommitmentId, EndedReferral, Ending, Feature,
+    Moment, Offer, OfferAnswer, OfferKind, Place, Referral, ReferralId, SlotId, Stage, Status,
 };
 use crate::rejection::Rejection;
 use crate::state::{ApplyContext, State, Timer, rejection_for_ending};
@@ -32,7 +31,7 @@ impl State {
     pub fn referral_closed_with(&self, id: CommitmentId) -> Option<(EndedReferral, Moment)> {
         let booking = self.commitments.get(id.0).filter(|booking| !booking.status.is_live())?;
         self.referrals_closed_at(booking.deadline).find_map(|(_, referral)| {
-            let ended = referral.before_close.0?;
+            let ended = referral.before_close?;
             (ended.commitment == Some(id)).then_some((ended, referral.announced_arrival))
         })
     }
@@ -46,7 +45,7 @@ impl State {
         };
 
         let mut closed = self.referrals_closed_at(booking.deadline);
-        let (referral, _) = closed.find(|(_, referral)| match referral.before_close.0 {
+        let (referral, _) = closed.find(|(_, referral)| match referral.before_close {
             Some(ended) => ended.commitment == Some(id),
             None => {
                 referral.person == booking.person && referral.acceptance().is_some_and(is_its_offer)
@@ -215,12 +214,12 @@ impl ApplyContext<'_> {
             booking.number = number;
             booking.overdue = false;
             if clears_arrival_time {
-                booking.extras_mut().arrived = AddedField(None);
+                booking.extras_mut().arrived = None;
             }
-            let closed_at = booking.extras().referrals_closed_at.0;
+            let closed_at = booking.extras().referrals_closed_at;
             let closed_at = if previous_status == Status::Booked { closed_at } else { None };
             if closed_at.is_some() {
-                booking.extras_mut().referrals_closed_at = AddedField(None);
+                booking.extras_mut().referrals_closed_at = None;
             }
             closed_at
         });
@@ -228,7 +227,7 @@ impl ApplyContext<'_> {
             && matches!(booking.place, Place::Slot(_))
             && self.state.level.supports(Feature::OrderedReplies)
         {
-            let restored = AddedField(Some(self.moment));
+            let restored = Some(self.moment);
             self.state.commitments.update(id.0, |booking| booking.extras_mut().restored = restored);
         }
         self.state.set_deadline(id, deadline);
@@ -247,7 +246,7 @@ impl ApplyContext<'_> {
             self.state.set_cancelled_visit(id, None);
             // A call that announced the cancellation is no longer true.
             self.state.commitments.update(id.0, |restored| {
-                restored.extras_mut().called.0.take_if(|at| *at >= booking.deadline);
+                restored.extras_mut().called.take_if(|at| *at >= booking.deadline);
             });
         }
         if let Some(position) = self.state.ended_position(id) {
@@ -306,7 +305,7 @@ impl ApplyContext<'_> {
             referral.since = now;
             referral.escalated = None;
             referral.expected_arrival = expected;
-            if referral.before_close.0.take().is_none() {
+            if referral.before_close.take().is_none() {
                 referral.announced_arrival = Moment::ZERO;
             }
             referral.commitment = Some(booking);
@@ -315,12 +314,8 @@ impl ApplyContext<'_> {
         self.end_other_offers(id, accepted, OfferAnswer::Ended);
         let announced =
             self.state.referrals.find(id).map_or(Moment::ZERO, |it| it.announced_arrival);
-        let advanced = ReferralEvent::Advanced {
-            stage,
-            commitment: booking,
-            announced,
-            arrived: AddedField(None),
-        };
+        let advanced =
+            ReferralEvent::Advanced { stage, commitment: booking, announced, arrived: None };
         self.emit_referral_event(id, Some(facility), advanced);
     }
 
@@ -329,7 +324,7 @@ impl ApplyContext<'_> {
         if self.state.level.supports(Feature::Corrections)
             && !self.referrals_closed_by(booking, self.moment).is_empty()
         {
-            let at = AddedField(Some(self.moment));
+            let at = Some(self.moment);
             self.state
                 .commitments
                 .update(booking.0, |booking| booking.extras_mut().referrals_closed_at = at);
@@ -360,12 +355,10 @@ impl ApplyContext<'_> {
     /// Returns the bookings of the referrals that the arrival at this booking closed.
     pub fn bookings_cancelled_by_arrival(&self, id: CommitmentId) -> Vec<CommitmentId> {
         let extras = self.state.commitments.get(id.0).map(Commitment::extras);
-        let Some(at) = extras.and_then(|it| it.referrals_closed_at.0) else { return Vec::new() };
+        let Some(at) = extras.and_then(|it| it.referrals_closed_at) else { return Vec::new() };
         let closed = self.referrals_closed_by(id, at).into_iter();
         closed
-            .filter_map(|(id, _)| {
-                self.state.referrals.records.get(id.0)?.before_close.0?.commitment
-            })
+            .filter_map(|(id, _)| self.state.referrals.records.get(id.0)?.before_close?.commitment)
             .collect()
     }
 
@@ -393,9 +386,9 @@ impl ApplyContext<'_> {
                 continue;
             }
             let has_lost_bed = self.state.update_referral(id, |referral| {
-                let had_bed = referral.before_close.0.take().is_some();
+                let had_bed = referral.before_close.take().is_some();
                 if had_bed {
-                    referral.lost_ward = AddedField(referral.accepted_offer().map(|it| it.service));
+                    referral.lost_ward = referral.accepted_offer().map(|it| it.service);
                 }
                 had_bed
             });
@@ -404,12 +397,7 @@ impl ApplyContext<'_> {
             self.emit_referral_event(
                 id,
                 None,
-                ReferralEvent::Advanced {
-                    stage,
-                    commitment: booking,
-                    announced,
-                    arrived: AddedField(None),
-                },
+                ReferralEvent::Advanced { stage, commitment: booking, announced, arrived: None },
             );
             if has_lost_bed {
                 self.escalate(id);

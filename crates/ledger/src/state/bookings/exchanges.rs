@@ -2,7 +2,7 @@
 //! numbers in those wards.
 
 use crate::events::EventKind;
-use crate::model::{AddedField, Commitment, CommitmentId, Ending, Place, ServiceId};
+use crate::model::{Commitment, CommitmentId, Ending, Place, ServiceId};
 use crate::state::ApplyContext;
 use alloc::sync::Arc;
 
@@ -19,7 +19,7 @@ impl ApplyContext<'_> {
             let place = target.place;
             let number = target.number;
             let person = booking.person;
-            let provided = AddedField(self.provided_care(id, Ending::Transferred));
+            let provided = self.provided_care(id, Ending::Transferred);
             self.assign_bed(id, place, number);
             let facility = self.facility_of(id);
             let exchanged =
@@ -61,7 +61,7 @@ impl ApplyContext<'_> {
             return;
         };
         let (service, ..) = self.locate_place(place);
-        let basis = AddedField(self.crossing(id).map(|crossing| crossing.basis));
+        let basis = self.crossing(id).map(|crossing| crossing.basis);
         self.state.update_referral(referral, |referral| {
             if let Some(offer) = referral.accepted_offer() {
                 offer.service = service;

@@ -2,8 +2,7 @@
 
 use crate::events::ProvidedCare;
 use crate::model::{
-    AddedField, Commitment, CommitmentId, Day, Ending, Feature, InstitutionCode, Moment, Person,
-    Place, Status,
+    Commitment, CommitmentId, Day, Ending, Feature, InstitutionCode, Moment, Person, Place, Status,
 };
 use crate::state::ApplyContext;
 use core::cmp::Reverse;
@@ -51,7 +50,7 @@ impl ApplyContext<'_> {
 
         let zone = &self.state.facilities.get(facility.0.into())?.profile.zone;
         let zone = self.state.level.supports(Feature::DischargeTimes).then(|| zone.clone());
-        Some(ProvidedCare { facility, provider, insurer, start, zone: AddedField(zone) })
+        Some(ProvidedCare { facility, provider, insurer, start, zone })
     }
 
     /// Returns the institution that covered a booking's patient when their care started.
@@ -61,7 +60,7 @@ impl ApplyContext<'_> {
         provider: InstitutionCode,
         start: Moment,
     ) -> Option<InstitutionCode> {
-        let on_arrival = booking.extras().insurer.0;
+        let on_arrival = booking.extras().insurer;
         let Ok((_, person)) = self.state.people.person(booking.person?) else { return on_arrival };
         if person.has_only_a_name() && self.state.level.supports(Feature::OwnPatients) {
             return None;

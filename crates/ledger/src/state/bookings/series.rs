@@ -30,10 +30,7 @@ impl State {
     }
 
     pub(crate) fn join_series(&mut self, id: CommitmentId, series: CommitmentId) {
-        if self
-            .commitments
-            .update(id.0, |visit| visit.extras_mut().series.0 = Some(series))
-            .is_some()
+        if self.commitments.update(id.0, |visit| visit.extras_mut().series = Some(series)).is_some()
         {
             self.series.insert((series, id));
         }
@@ -49,8 +46,7 @@ impl State {
             self.commitments
                 .update(new.0, |commitment| commitment.extras_mut().transferred_from = Some(old));
         }
-        self.commitments
-            .update(old.0, |commitment| commitment.extras_mut().successor.0 = Some(new));
+        self.commitments.update(old.0, |commitment| commitment.extras_mut().successor = Some(new));
         if let Some(series) = series {
             self.join_series(new, series);
         }

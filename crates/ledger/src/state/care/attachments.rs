@@ -4,9 +4,9 @@ use super::table::Row;
 use crate::Rejection;
 use crate::limits::{ATTACHMENT_RETENTION_SECONDS, ATTACHMENT_REVIEW_SECONDS};
 use crate::model::{
-    AddedField, Attachment, AttachmentId, AttachmentParent, Author, DocumentRequest,
-    DocumentRequestId, DocumentSource, FacilityId, Feature, Fingerprint, Moment, Notice,
-    OfferAnswer, PersonId, Referral, ResultNotice, Stage,
+    Attachment, AttachmentId, AttachmentParent, Author, DocumentRequest, DocumentRequestId,
+    DocumentSource, FacilityId, Feature, Fingerprint, Moment, Notice, OfferAnswer, PersonId,
+    Referral, ResultNotice, Stage,
 };
 use crate::state::{ApplyContext, State};
 use alloc::vec::Vec;
@@ -25,12 +25,12 @@ impl Row for Attachment {
     fn facilities(&self) -> impl Iterator<Item = FacilityId> {
         // The custodian telephones a patient whom no message has reached.
         let undelivered =
-            self.notice.0.filter(|it| it.status != Notice::Delivered || it.awaits_receipt);
+            self.notice.filter(|it| it.status != Notice::Delivered || it.awaits_receipt);
         undelivered.map(|_| self.custodian).into_iter()
     }
 
     fn has_unsent_message(&self) -> bool {
-        self.notice.0.is_some_and(|notice| notice.status == Notice::Pending)
+        self.notice.is_some_and(|notice| notice.status == Notice::Pending)
     }
 }
 
@@ -101,7 +101,7 @@ impl State {
     pub fn emergency_opens_documents(&self, referral: &Referral, reader: Author) -> bool {
         let declarer = referral.triaged_by();
         self.is_emergency_referral(referral)
-            && referral.unconfirmed_emergency.0.is_none()
+            && referral.unconfirmed_emergency.is_none()
             && !self.may_be_same_person(declarer, reader)
     }
 
@@ -130,7 +130,7 @@ impl State {
 
 impl ApplyContext<'_> {
     /// Returns the unsent message about a result that is released or withdrawn now.
-    pub fn new_result_notice(&self) -> AddedField<ResultNotice> {
+    pub fn new_result_notice(&self) -> Option<ResultNotice> {
         let notice = ResultNotice {
             queued: self.moment,
             status: Notice::Pending,
@@ -138,7 +138,7 @@ impl ApplyContext<'_> {
             awaits_receipt: false,
             called: None,
         };
-        AddedField(self.state.level.supports(Feature::ResultMessages).then_some(notice))
+        self.state.level.supports(Feature::ResultMessages).then_some(notice)
     }
 
     /// Destroys an attachment's key. A released result leaves a record for its patient, in place of

@@ -42,7 +42,7 @@ impl PrescriptionLine {
     const fn queue_notice(&mut self, follow_up: Option<NoticeFollowUp>) {
         self.notice = Notice::Pending;
         self.notices = self.notices.wrapping_add(1);
-        self.follow_up.0 = follow_up;
+        self.follow_up = follow_up;
     }
 }
 

@@ -4,8 +4,7 @@
 use crate::CareChange;
 use crate::limits::{DOCUMENT_READERS_MAX, RESULT_CORRECTION_SECONDS};
 use crate::model::{
-    AddedField, DocumentRequest, DocumentRequestId, DocumentSource, Feature, FormerReader,
-    ResultHistory,
+    DocumentRequest, DocumentRequestId, DocumentSource, Feature, FormerReader, ResultHistory,
 };
 use crate::state::{ApplyContext, State};
 
@@ -25,7 +24,7 @@ impl State {
             return;
         }
         let facility = request.reader;
-        let readers = &mut request.history.0.get_or_insert_default().former_readers;
+        let readers = &mut request.history.get_or_insert_default().former_readers;
         readers.retain(|reader| reader.facility != facility);
         readers.push(FormerReader { facility, version });
         readers.drain(..readers.len().saturating_sub(DOCUMENT_READERS_MAX));
@@ -51,7 +50,7 @@ impl ApplyContext<'_> {
                 received: None,
                 ..request.history()
             };
-            request.history = AddedField(Some(history));
+            request.history = Some(history);
         }
         DocumentRequest { declined: false, envelope: None, ..request }
     }
@@ -81,7 +80,7 @@ impl ApplyContext<'_> {
         let closed = DocumentRequest {
             deadline: self.moment.plus_seconds(RESULT_CORRECTION_SECONDS),
             envelope: None,
-            history: AddedField(Some(history)),
+            history: Some(history),
             ..request
         };
         self.emit_request(CareChange::DocumentRequestClosed, id, &closed, None);

@@ -4,9 +4,9 @@ use super::table::Row;
 use crate::CareChange;
 use crate::limits::{RESULT_RETENTION_SECONDS, STUDY_REVIEW_SECONDS};
 use crate::model::{
-    AddedField, Commitment, CommitmentId, DocumentRequest, DocumentSource, FacilityId, Feature,
-    Moment, PersonId, Place, ResultHistory, ResultWindow, ServiceId, ServiceKind, Status, Study,
-    StudyId, StudyStatus, WaitingEntry,
+    Commitment, CommitmentId, DocumentRequest, DocumentSource, FacilityId, Feature, Moment,
+    PersonId, Place, ResultHistory, ResultWindow, ServiceId, ServiceKind, Status, Study, StudyId,
+    StudyStatus, WaitingEntry,
 };
 use crate::state::{ApplyContext, State};
 use alloc::sync::Arc;
@@ -68,7 +68,7 @@ impl State {
         }
         match [study.booking, study.visit].map(|id| self.live_commitment(id)) {
             [None, None] => StudyStatus::Cancelled,
-            [None, _] if study.cancelled.0.is_some() => StudyStatus::Cancelled,
+            [None, _] if study.cancelled.is_some() => StudyStatus::Cancelled,
             [None, Some(_)] => StudyStatus::StudyMissing,
             [Some(_), None] => StudyStatus::VisitMissing,
             _ if self.is_stranded(study.booking) || self.is_stranded(study.visit) => {
@@ -88,7 +88,7 @@ impl State {
         let result = study.result.and_then(|id| self.care.requests.get(id));
         self.level.supports(Feature::RepeatedStudies)
             && result.is_some_and(|result| result.declined)
-            && study.cancelled.0.is_none()
+            && study.cancelled.is_none()
             && self.live_commitment(study.booking).is_none()
     }
 
@@ -135,16 +135,16 @@ impl State {
     }
 
     /// Returns the value of [`Study::visit_service`] for a consultation at `place`.
-    pub fn visit_service(&self, place: Place) -> AddedField<ServiceId> {
+    pub fn visit_service(&self, place: Place) -> Option<ServiceId> {
         let is_stored = self.level.supports(Feature::StudyChanges);
-        AddedField(if is_stored { self.service_id_of(place).ok() } else { None })
+        if is_stored { self.service_id_of(place).ok() } else { None }
     }
 
     /// Whether a study was cancelled, or the request for its result was closed.
     pub fn is_study_over(&self, study: &Study) -> bool {
         match study.result.and_then(|id| self.care.requests.get(id)) {
             Some(result) => result.history().closed,
-            None => study.cancelled.0.is_some(),
+            None => study.cancelled.is_some(),
         }
     }
 
@@ -169,7 +169,7 @@ impl ApplyContext<'_> {
         for (id, study) in self.state.rows_of(&self.state.care.studies, person) {
             let is_same_study = kind == ServiceKind::Outpatient(study.specialty);
             if study.booking == old && (is_same_study || accepts_any) {
-                let cancelled = AddedField(None);
+                let cancelled = None;
                 let visit = study.consultation().unwrap_or(new);
                 let moved = Study { booking: new, visit, performer: facility, cancelled, ..study };
                 self.state.care_mut().studies.put(id, Some(moved));
@@ -199,7 +199,7 @@ impl ApplyContext<'_> {
                 Arc::make_mut(envelope).releases = 0;
             }
             let mut request = DocumentRequest { reader, deadline, envelope, ..old };
-            if let Some(history) = &mut request.history.0 {
+            if let Some(history) = &mut request.history {
                 history.closed = false;
                 history.received = None;
             }
@@ -227,7 +227,7 @@ impl ApplyContext<'_> {
             deadline: needed.plus_seconds(RESULT_RETENTION_SECONDS),
             declined: false,
             envelope: None,
-            history: AddedField(None),
+            history: None,
         };
         let Some(result) = study.result else {
             study.result = Some(self.open_document_request(request, None));
@@ -236,7 +236,7 @@ impl ApplyContext<'_> {
         };
         // An earlier completion was undone, which retracted its result.
         if let Some(old) = self.state.care.requests.get(result).filter(|old| old.is_retracted()) {
-            request.history = AddedField(Some(ResultHistory { closed: false, ..old.history() }));
+            request.history = Some(ResultHistory { closed: false, ..old.history() });
             self.change_request(CareChange::DocumentRequested, result, request, None);
         }
     }
@@ -246,7 +246,7 @@ impl ApplyContext<'_> {
     pub fn on_visit_reopened(&mut self, booking: CommitmentId, person: Option<PersonId>) {
         let study = person.and_then(|person| self.state.study_performed_by(booking, person));
         let Some((id, mut study)) = study else { return };
-        study.cancelled = AddedField(None);
+        study.cancelled = None;
         if let Some(result) = study.result
             && let Some(request) = self.state.care.requests.get(result).cloned()
         {
@@ -266,7 +266,7 @@ impl ApplyContext<'_> {
     /// Marks a study as cancelled, and keeps it for [`STUDY_REVIEW_SECONDS`].
     pub fn mark_study_cancelled(&mut self, id: StudyId) {
         let Some(mut study) = self.state.care.studies.get(id).cloned() else { return };
-        study.cancelled = AddedField(Some(self.moment));
+        study.cancelled = Some(self.moment);
         study.deadline = self.moment.plus_seconds(STUDY_REVIEW_SECONDS);
         let is_kept = self.state.level.supports(Feature::StudyChanges);
         self.state.care_mut().studies.put(id, is_kept.then_some(study));
@@ -284,13 +284,13 @@ impl ApplyContext<'_> {
     pub(super) fn on_study_timer(&mut self, id: StudyId, study: Study) {
         // A death can be undone for as long as the consultation is retained.
         let visit = self.state.commitments.get(study.visit.0);
-        let is_restorable = study.cancelled.0.is_none()
+        let is_restorable = study.cancelled.is_none()
             && visit.and_then(Commitment::cancelled_visit).is_some()
             && self.state.check_alive(Some(study.person)).is_err();
         if is_restorable || self.state.study_status(&study, self.moment) != StudyStatus::Cancelled {
             let deadline = self.moment.plus_seconds(STUDY_REVIEW_SECONDS);
             self.state.care_mut().studies.put(id, Some(Study { deadline, ..study }));
-        } else if study.cancelled.0.is_some() {
+        } else if study.cancelled.is_some() {
             self.evict_study(id);
         } else {
             self.mark_study_cancelled(id);

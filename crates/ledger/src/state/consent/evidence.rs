@@ -13,13 +13,13 @@ impl State {
         rules: EvidenceRules,
     ) -> bool {
         // An unconfirmed representative only books, whatever the policy allows staff to state.
-        if consent.proxy.0.as_ref().is_some_and(|proxy| proxy.sole_witness.is_some())
+        if consent.proxy.as_ref().is_some_and(|proxy| proxy.sole_witness.is_some())
             && !matches!(request.purpose, Purpose::Booking | Purpose::Teleconsultation)
         {
             return false;
         }
 
-        let Some(attestation) = &consent.attestation.0 else { return true };
+        let Some(attestation) = &consent.attestation else { return true };
         if !rules.accepts(attestation, request.purpose) {
             return false;
         }
@@ -52,7 +52,7 @@ impl State {
             && consents.get(basis.reference).is_some_and(|it| it.is_lone_staff_statement())
         {
             consents.update(basis.reference, |consent| {
-                consent.attestation.0.iter_mut().for_each(|statement| statement.used = true);
+                consent.attestation.iter_mut().for_each(|statement| statement.used = true);
             });
         }
     }

@@ -1,9 +1,7 @@
 //! The legal basis of a referral's place follows its triage, until the patient leaves. After that,
 //! the transfer ends on the basis on which it began, so that nobody is turned away at the door.
 
-use crate::model::{
-    Action, AddedField, BasisKind, CommitmentId, Feature, PersonId, Referral, ReferralId,
-};
+use crate::model::{Action, BasisKind, CommitmentId, Feature, PersonId, Referral, ReferralId};
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
@@ -58,7 +56,7 @@ impl ApplyContext<'_> {
     fn copy_basis_to_offer(&mut self, id: CommitmentId) {
         let Some(booking) = self.state.commitments.get(id.0) else { return };
         let Some(referral) = booking.referral() else { return };
-        let basis = AddedField(booking.effective_basis().copied());
+        let basis = booking.effective_basis().copied();
 
         if self.state.referrals.find_open(referral).ok().and_then(Referral::pending_booking)
             == Some(id)

@@ -10,7 +10,7 @@ use crate::events::{Crossing, EventKind};
 use crate::limit_kind::Limit;
 use crate::limits::{CONSENT_REQUESTS_MAX, CONSENT_REQUESTS_PER_PERSON_MAX, JUSTIFICATIONS_MAX};
 use crate::model::{
-    Action, AddedField, Author, Basis, BasisKind, CommitmentId, Consent, ConsentId, ConsentRequest,
+    Action, Author, Basis, BasisKind, CommitmentId, Consent, ConsentId, ConsentRequest,
     ConsentRequestId, Disposition, Ending, Feature, InstitutionCode, JudicialOrder, Justification,
     JustificationId, Moment, OrderId, PersonId, Policy, PolicyVersion, Purposes, Status,
 };
@@ -30,7 +30,7 @@ pub(crate) struct LegalBases {
     pub consents: ConsentTable,
     pub next_consent: u64,
     /// The consent ID at which the eviction of ended consents resumes; unset for the first one.
-    pub consent_sweep: AddedField<u64>,
+    pub consent_sweep: Option<u64>,
     pub orders: PersistentArray<JudicialOrder, 1>,
     pub next_order: u64,
     pub requests: PersistentArray<ConsentRequest, 1>,
@@ -162,7 +162,7 @@ impl LegalBases {
         for (number, table) in (1..).zip(tables) {
             sum = sum.plus(record_hash(number, &table));
         }
-        if let Some(next) = self.consent_sweep.0 {
+        if let Some(next) = self.consent_sweep {
             sum = sum.plus(record_hash(6, &next));
         }
         sum

@@ -25,7 +25,7 @@ impl LegalBases {
     fn sweep_consents(&mut self, days: u16, now: Moment) {
         let is_old = |end: Moment| end.plus_seconds(u64::from(days) * 86_400) <= now;
         for _ in 0..CONSENTS_SWEPT_PER_GRANT {
-            let from = self.consent_sweep.0.take().unwrap_or(0);
+            let from = self.consent_sweep.take().unwrap_or(0);
             let Some((number, consent)) = self.consents.iter_from(from).next() else { return };
             let id = ConsentId(number);
             let is_due = is_old(consent.scope.until)
@@ -33,7 +33,7 @@ impl LegalBases {
             if is_due && self.is_consent_evictable(id, &consent) {
                 self.evict_consent(id);
             }
-            self.consent_sweep.0 = Some(number + 1);
+            self.consent_sweep = Some(number + 1);
         }
     }
 }
@@ -41,7 +41,7 @@ impl LegalBases {
 impl State {
     /// Evicts a few of the consents that no policy retains any longer.
     pub fn sweep_consents(&mut self, now: Moment) {
-        let all = self.retaining_policies(now).map(|policy| policy.ended_consent_days.0);
+        let all = self.retaining_policies(now).map(|policy| policy.ended_consent_days);
         if let Some(days) = all.reduce(|one, other| Some(one?.max(other?))).flatten() {
             self.legal_bases.sweep_consents(days, now);
         }

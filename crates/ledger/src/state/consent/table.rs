@@ -4,8 +4,8 @@
 use crate::collections::persistent_array::PersistentArray;
 use crate::digest::{Digest, Digester, Digestible};
 use crate::model::{
-    AddedField, Attestation, Author, Channel, Consent, Evidence, FacilityId, InstitutionCode,
-    Moment, PersonId, Purposes, Role, Scope,
+    Attestation, Author, Channel, Consent, Evidence, FacilityId, InstitutionCode, Moment, PersonId,
+    Purposes, Role, Scope,
 };
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -116,7 +116,7 @@ impl CompactConsent {
     fn truncate(consent: &Consent) -> Self {
         let codes = &consent.scope.institutions;
         let padded = |last| core::array::from_fn(|at| *codes.get(at).unwrap_or(last));
-        let attestation = consent.attestation.0;
+        let attestation = consent.attestation;
 
         Self {
             person: consent.person,
@@ -158,9 +158,9 @@ impl CompactConsent {
             witness: self.witness.map(NonZeroU64::get),
             granted: self.granted,
             revoked: Moment::ZERO,
-            attestation: AddedField(attestation),
-            dispute: AddedField(None),
-            proxy: AddedField(None),
+            attestation,
+            dispute: None,
+            proxy: None,
         }
     }
 }
@@ -189,9 +189,9 @@ mod tests {
             witness: Some(8),
             granted: Moment::from_seconds(1),
             revoked: Moment::ZERO,
-            attestation: AddedField(Some(attestation)),
-            dispute: AddedField(None),
-            proxy: AddedField(None),
+            attestation: Some(attestation),
+            dispute: None,
+            proxy: None,
         }
     }
 
@@ -201,7 +201,7 @@ mod tests {
             (consent_for(""), true),
             (consent_for("IMS"), true),
             (consent_for("IST IMS IMB"), true),
-            (Consent { witness: None, attestation: AddedField(None), ..consent_for("") }, true),
+            (Consent { witness: None, attestation: None, ..consent_for("") }, true),
             (consent_for("IMS IMS"), false),
             (consent_for("IST IMS IMB SSA"), false),
             (Consent { witness: Some(0), ..consent_for("") }, false),

@@ -2,9 +2,9 @@
 
 use crate::limits::IDENTITY_PROPOSAL_SECONDS;
 use crate::model::{
-    AddedField, Author, BasisKind, CalendarOwner, Consent, ConsentId, ConsentProxy, Day,
-    DetailField, Disposition, Feature, IdentityChange, IdentityProposal, Moment, Person, PersonId,
-    PersonStatus, Representation, RepresentationKind, Role,
+    Author, BasisKind, CalendarOwner, Consent, ConsentId, ConsentProxy, Day, DetailField,
+    Disposition, Feature, IdentityChange, IdentityProposal, Moment, Person, PersonId, PersonStatus,
+    Representation, RepresentationKind, Role,
 };
 use crate::state::{ApplyContext, State};
 use crate::{EventKind, ReadEvent};
@@ -14,7 +14,7 @@ use alloc::vec::Vec;
 impl State {
     /// Whether this representative gave a consent.
     pub fn was_given_by(&self, consent: &Consent, representative: PersonId) -> bool {
-        let proxy = consent.proxy.0.as_ref();
+        let proxy = consent.proxy.as_ref();
         proxy.is_some_and(|proxy| self.is_same_person(proxy.representative, representative))
     }
 
@@ -57,30 +57,30 @@ impl ApplyContext<'_> {
 
         let expires = self.moment.plus_seconds(IDENTITY_PROPOSAL_SECONDS);
         let is_listed = self.state.level.supports(Feature::RecordRepair);
-        let facility = AddedField(self.caller.facility.0.filter(|_| is_listed));
+        let facility = self.caller.facility.filter(|_| is_listed);
         let proposal = Arc::new(IdentityProposal { change, author, expires, facility });
-        self.state.people.update(person, |record| record.extras_mut().proposal.0 = Some(proposal));
+        self.state.people.update(person, |record| record.extras_mut().proposal = Some(proposal));
         self.emit(None, EventKind::IdentityChangeProposed { person });
         false
     }
 
     /// Returns the representation under which the caller acts for another person.
     pub fn caller_representation(&self) -> Option<Representation> {
-        let representative = self.caller.representative.0?;
+        let representative = self.caller.representative?;
         let today = Day::from_moment(self.moment);
-        self.state.people.representation(self.caller.person.0?, representative, today)
+        self.state.people.representation(self.caller.person?, representative, today)
     }
 
     /// Describes the caller for a consent that they give as a representative.
-    pub fn consent_proxy(&self) -> AddedField<Arc<ConsentProxy>> {
+    pub fn consent_proxy(&self) -> Option<Arc<ConsentProxy>> {
         if !self.state.level.supports(Feature::WitnessedAuthority) {
-            return AddedField(None);
+            return None;
         }
 
-        AddedField(self.caller_representation().map(|entry| {
+        self.caller_representation().map(|entry| {
             let sole_witness = entry.sole_witness();
             Arc::new(ConsentProxy { representative: entry.representative, sole_witness })
-        }))
+        })
     }
 
     /// Gives their whole scope to the consents of a representative who is now confirmed.
@@ -89,7 +89,7 @@ impl ApplyContext<'_> {
         let is_theirs = |consent: &Consent| self.state.was_given_by(consent, representative);
         for id in self.state.unrevoked_consents(entry.person, is_theirs) {
             let proxy = Arc::new(ConsentProxy { representative, sole_witness: None });
-            self.state.legal_bases.consents.update(id.0, |consent| consent.proxy.0 = Some(proxy));
+            self.state.legal_bases.consents.update(id.0, |consent| consent.proxy = Some(proxy));
         }
     }
 
@@ -168,6 +168,6 @@ impl ApplyContext<'_> {
         let now = self.moment;
         self.retain_representations(patient, |_| true);
         self.state.device_sessions.remove_of_person(patient);
-        self.state.people.update(patient, |record| record.extras_mut().identified.0 = Some(now));
+        self.state.people.update(patient, |record| record.extras_mut().identified = Some(now));
     }
 }

@@ -12,7 +12,7 @@ use alloc::vec::Vec;
 impl State {
     /// Returns the note of what a death ended that is stored under one ID of a person.
     pub fn death_effects(&self, id: PersonId) -> Option<&DeathEffects> {
-        self.people.record(id)?.extras.as_ref()?.death_effects.0.as_deref()
+        self.people.record(id)?.extras.as_ref()?.death_effects.as_deref()
     }
 
     /// Iterates over the referrals that a person's death closed.
@@ -71,7 +71,7 @@ impl ApplyContext<'_> {
         };
         if effects != DeathEffects::default() {
             self.state.people.update(person, |record| {
-                record.extras_mut().death_effects.0.get_or_insert(Arc::new(effects));
+                record.extras_mut().death_effects.get_or_insert(Arc::new(effects));
             });
         }
     }

@@ -224,7 +224,7 @@ impl Details {
     /// Replaces a case's summary, or removes it.
     pub fn put_summary(&mut self, case: Case, summary: Option<CaseSummary>) {
         // The new summary may have the former's long reason, which must then survive.
-        if let Some(stub) = summary.as_ref().and_then(|summary| summary.whole.0) {
+        if let Some(stub) = summary.as_ref().and_then(|summary| summary.whole) {
             self.values.retain_reason(stub);
         }
         if self.summaries.contains_key(&case)
@@ -234,7 +234,7 @@ impl Details {
             if let Some(person) = former.person {
                 self.cases_by_person.remove(&(person, case));
             }
-            if let Some(stub) = former.whole.0 {
+            if let Some(stub) = former.whole {
                 self.values.release_reason(stub);
             }
         }
@@ -272,7 +272,7 @@ impl Details {
             self.people.get(key).map(DetailsRecord::fields) == stub
         };
         let mut reason_uses = BTreeMap::new();
-        for stub in self.summaries.values().filter_map(|summary| summary.whole.0) {
+        for stub in self.summaries.values().filter_map(|summary| summary.whole) {
             *reason_uses.entry(stub).or_default() += 1;
         }
 
@@ -296,7 +296,7 @@ impl State {
     /// # Errors
     /// [`Rejection::DetailsDisabled`] if the policy does not allow details.
     pub fn details_retention(&self) -> Result<u64, Rejection> {
-        let days = self.legal_bases.policy().and_then(|(_, policy)| policy.details_days.0);
+        let days = self.legal_bases.policy().and_then(|(_, policy)| policy.details_days);
         days.map(|days| u64::from(days) * 86_400).ok_or(Rejection::DetailsDisabled)
     }
 
@@ -343,7 +343,7 @@ impl State {
 
     /// Returns the days for which details are kept, even if a new policy hides them.
     fn retained_details_days(&self) -> Option<u16> {
-        self.retaining_policies(self.moment).filter_map(|policy| policy.details_days.0).max()
+        self.retaining_policies(self.moment).filter_map(|policy| policy.details_days).max()
     }
 
     /// Whether the indexes of details match their records, and each record belongs to a current

@@ -99,7 +99,7 @@ impl State {
     ) {
         if self.people.record(id).and_then(Person::identification).is_some() {
             self.people.update(id, |record| {
-                if let Some(identification) = &mut record.extras_mut().identification.0 {
+                if let Some(identification) = &mut record.extras_mut().identification {
                     change(Arc::make_mut(identification));
                 }
             });
@@ -123,9 +123,9 @@ impl State {
         for id in self.ids_of(person).collect::<Vec<_>>() {
             self.people.update(id, |record| {
                 let Some(extras) = record.extras.as_mut().map(Arc::make_mut) else { return };
-                extras.identification.0 = None;
-                extras.merge.0 = None;
-                extras.different_people.0 = None;
+                extras.identification = None;
+                extras.merge = None;
+                extras.different_people = None;
             });
         }
     }
@@ -172,7 +172,7 @@ impl ApplyContext<'_> {
     /// Returns the caller, unless they are an operator or their institution covers the person.
     pub fn outsider_to(&self, person: PersonId) -> Option<Author> {
         let author = self.author.filter(|author| author.role != Role::Operator)?;
-        let own = self.caller.facility.0.and_then(|id| self.state.institution_of(id).ok());
+        let own = self.caller.facility.and_then(|id| self.state.institution_of(id).ok());
         let patient = self.state.patient(Some(person), self.moment).ok().flatten();
         let is_covered = patient.is_some_and(|patient| {
             patient.covering_institutions().any(|(code, _)| Some(code) == own)
@@ -188,7 +188,7 @@ impl ApplyContext<'_> {
             state.live_commitments_of_person(person).any(|id| {
                 let stay = state.commitments.get(id.0);
                 stay.is_some_and(|it| it.person == Some(casualty) && it.status == Status::Arrived)
-                    && self.facility_of(id) == self.caller.facility.0
+                    && self.facility_of(id) == self.caller.facility
             })
         };
         let referrals = state.identifications_of(person).flat_map(|(_, it)| &it.referrals);

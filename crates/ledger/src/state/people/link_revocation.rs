@@ -14,7 +14,7 @@ impl State {
         }
         let records = self.ids_of(patient).filter_map(|id| self.people.record(id));
         let times = records.flat_map(|record| {
-            let recorded = record.extras.as_ref().and_then(|extras| extras.links_revoked.0);
+            let recorded = record.extras.as_ref().and_then(|extras| extras.links_revoked);
             let ends = record.representatives().iter().map(|entry| entry.until.start());
             ends.filter(|end| *end <= now).chain(recorded)
         });
@@ -23,14 +23,14 @@ impl State {
 
     /// Returns when a line's pickup code was last revoked.
     pub fn pickup_code_revoked(&self, line: &PrescriptionLine, now: Moment) -> Option<Moment> {
-        let was_revoked = line.audience.0.is_some_and(|audience| audience.revoked.is_some());
+        let was_revoked = line.audience.is_some_and(|audience| audience.revoked.is_some());
         self.links_revoked(line.person, now).filter(|at| was_revoked || *at >= line.entered)
     }
 
     /// Records a revocation, unless a later one is recorded.
     pub fn record_link_revocation(&mut self, patient: PersonId, at: Moment) {
         self.people.update(patient, |record| {
-            let revoked = &mut record.extras_mut().links_revoked.0;
+            let revoked = &mut record.extras_mut().links_revoked;
             *revoked = Some(at).max(*revoked);
         });
     }

@@ -120,7 +120,7 @@ impl State {
         let has_merge = |id: &PersonId| self.people.record(*id).and_then(Person::merge).is_some();
         for id in self.ids_of(person).filter(has_merge).collect::<Vec<_>>() {
             self.people.update(id, |record| {
-                let Some(merge) = &mut record.extras_mut().merge.0 else { return };
+                let Some(merge) = &mut record.extras_mut().merge else { return };
                 let Merge { duplicate, survivor, .. } = Arc::make_mut(merge);
                 for details in duplicate.details.iter_mut().chain(&mut survivor.details) {
                     details.unregister(facility);
@@ -136,7 +136,7 @@ impl State {
             let Some(&(_, id, _)) = oldest.filter(|(deadline, ..)| *deadline <= self.moment) else {
                 return;
             };
-            self.people.update(id, |record| record.extras_mut().merge.0 = None);
+            self.people.update(id, |record| record.extras_mut().merge = None);
         }
     }
 
@@ -173,7 +173,7 @@ impl ApplyContext<'_> {
         Some(Merge {
             into,
             time: self.moment,
-            facility: self.caller.facility.0,
+            facility: self.caller.facility,
             status: state.people.record(duplicate)?.status,
             duplicate: state.former_record(duplicate, into)?,
             survivor: state.former_record(into, duplicate)?,

@@ -37,10 +37,10 @@ const LEAF_MAX: usize = 160;
 
 /// Returns a record's entries in [`People::merges`] and [`People::proposals`].
 fn pending_of(id: PersonId, person: &Person) -> [Option<Pending>; 2] {
-    let proposal = person.proposal().filter(|it| it.facility.0.is_some());
+    let proposal = person.proposal().filter(|it| it.facility.is_some());
     [
         person.merge().map(|it| (it.deadline(), id, it.facility)),
-        proposal.map(|it| (it.expires, id, it.facility.0)),
+        proposal.map(|it| (it.expires, id, it.facility)),
     ]
 }
 

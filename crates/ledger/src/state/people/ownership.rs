@@ -8,15 +8,15 @@ impl ApplyContext<'_> {
     /// Returns the login that is accountable for the command, and its facility. In a counter
     /// session, that is the clerk.
     pub fn accountable_caller(&self) -> (Option<Author>, Option<FacilityId>) {
-        match self.caller.session.0 {
+        match self.caller.session {
             Some(CitizenSession::AtCounter { clerk, facility }) => (Some(clerk), facility),
-            _ => (self.author, self.caller.facility.0),
+            _ => (self.author, self.caller.facility),
         }
     }
 
     /// Whether the command is made on this person's behalf.
     pub fn caller_acts_for(&self, person: Option<PersonId>) -> bool {
-        self.caller.person.0.zip(person).is_some_and(|(named, person)| {
+        self.caller.person.zip(person).is_some_and(|(named, person)| {
             let current_id =
                 |id| self.state.people.person(id).map_or(id, |(current_id, _)| current_id);
             current_id(named) == current_id(person)
@@ -35,7 +35,7 @@ impl ApplyContext<'_> {
     /// patients bring bookings made elsewhere.
     pub fn is_covering_desk_for(&self, person: Option<PersonId>) -> bool {
         let covers = || {
-            let caller_facility = self.state.facilities.get(self.caller.facility.0?.0.into())?;
+            let caller_facility = self.state.facilities.get(self.caller.facility?.0.into())?;
             let patient = self.state.patient(person, self.moment).ok()??;
             patient
                 .covering_institutions()
@@ -51,7 +51,7 @@ impl ApplyContext<'_> {
     /// cannot mix up two patients.
     pub fn check_on_behalf_matches(&self, person: Option<PersonId>) -> Result<(), Rejection> {
         let mismatch =
-            self.caller.person.0.is_some() && person.is_some() && !self.caller_acts_for(person);
+            self.caller.person.is_some() && person.is_some() && !self.caller_acts_for(person);
         if mismatch { Err(Rejection::OtherPerson) } else { Ok(()) }
     }
 

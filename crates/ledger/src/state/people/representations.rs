@@ -38,7 +38,7 @@ impl People {
         let all = self.representatives(person, day);
         let matching = all.filter(|entry| entry.representative == representative);
         matching.min_by_key(|entry| {
-            (!entry.is_confirmed(), entry.kind as u8, Reverse(entry.until), entry.witnesses.0)
+            (!entry.is_confirmed(), entry.kind as u8, Reverse(entry.until), entry.witnesses)
         })
     }
 

@@ -22,7 +22,7 @@ impl State {
         self.people.update(patient, |record| {
             record.status = PersonStatus::Unidentified;
             record.extras_mut().merged_into = None;
-            record.extras_mut().identification.0 = None;
+            record.extras_mut().identification = None;
             record.set_death(died);
         });
         for link in &identification.links {
@@ -90,7 +90,7 @@ impl State {
 
             for (id, effects) in [(id, rest), (patient, own)] {
                 let effects = (effects != DeathEffects::default()).then(|| Arc::new(effects));
-                self.people.update(id, |record| record.extras_mut().death_effects.0 = effects);
+                self.people.update(id, |record| record.extras_mut().death_effects = effects);
             }
         }
     }

@@ -26,7 +26,7 @@ impl State {
             let extras = record.extras_mut();
             extras.merged_into = None;
             extras.merged_from.clone_from(&former.merged_from);
-            extras.merge.0 = None;
+            extras.merge = None;
             former.affiliations.iter().for_each(|it| record.put_affiliation(*it));
             record.set_death(None);
         });
@@ -190,7 +190,7 @@ impl ApplyContext<'_> {
     pub fn end_sessions_and_links(&mut self, person: PersonId) {
         let now = self.moment;
         for id in self.state.ids_of(person).collect::<Vec<_>>() {
-            self.state.people.update(id, |record| record.extras_mut().identified.0 = Some(now));
+            self.state.people.update(id, |record| record.extras_mut().identified = Some(now));
             self.state.sign_in_codes.erase(id);
             self.state.device_sessions.remove_of_person(id);
             self.state.codes.remove(id);

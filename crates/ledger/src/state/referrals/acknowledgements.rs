@@ -32,7 +32,7 @@ impl AcknowledgementRules {
     pub(super) fn apply(&self, before: &Referral, after: &Referral) -> Option<Acknowledgement> {
         let is_same_bed = Some(after.expected_bed()?) == before.expected_bed();
         let urgency = after.urgency()?;
-        let current = if is_same_bed { after.acknowledgement.0 } else { None };
+        let current = if is_same_bed { after.acknowledgement } else { None };
         if is_same_bed && before.urgency() == Some(urgency) {
             return current;
         }
@@ -56,7 +56,7 @@ impl ApplyContext<'_> {
     /// Marks an acknowledgement as overdue, and notifies the sender.
     pub fn on_acknowledgement_timer(&mut self, id: ReferralId) {
         let booking = self.state.update_referral(id, |referral| {
-            referral.acknowledgement.0.as_mut()?.overdue = true;
+            referral.acknowledgement.as_mut()?.overdue = true;
             referral.commitment
         });
         let Some(commitment) = booking else { unreachable!("only a booked ward can be overdue") };

@@ -5,8 +5,8 @@
 
 use crate::events::referral::ReferralEvent;
 use crate::model::{
-    AddedField, AgeClass, AgeGroup, BedAlert, Case, CommitmentId, NeedKind, PatientTraits,
-    PersonId, Place, ReferralId, ServiceKind, Status,
+    AgeClass, AgeGroup, BedAlert, Case, CommitmentId, NeedKind, PatientTraits, PersonId, Place,
+    ReferralId, ServiceKind, Status,
 };
 use crate::state::{ApplyContext, State};
 use alloc::vec::Vec;
@@ -62,7 +62,7 @@ impl ApplyContext<'_> {
                 && bed.referral().is_none()
         });
         if is_awaited_directly {
-            let age = AddedField(Some(age));
+            let age = Some(age);
             self.state.commitments.update(id.0, |bed| bed.extras_mut().corrected_age = age);
         }
     }

@@ -5,8 +5,8 @@
 
 use crate::events::referral::ReferralEvent;
 use crate::model::{
-    AddedField, BedAlert, CommitmentId, Ending, FacilityId, Feature, Offer, OfferAnswer, OfferKind,
-    Place, Referral, ReferralId, ServiceId, Stage, Status, Ward,
+    BedAlert, CommitmentId, Ending, FacilityId, Feature, Offer, OfferAnswer, OfferKind, Place,
+    Referral, ReferralId, ServiceId, Stage, Status, Ward,
 };
 use crate::state::{ApplyContext, State};
 use alloc::vec::Vec;
@@ -73,7 +73,7 @@ impl State {
         if let Some(alert) = referral.pending_booking().and_then(|bed| self.intake_alert(bed)) {
             return Some(alert);
         }
-        if referral.lost_ward.0.is_some_and(|lost| Some(lost) != self.destination(referral)) {
+        if referral.lost_ward.is_some_and(|lost| Some(lost) != self.destination(referral)) {
             return Some(BedAlert::DestinationChanged);
         }
         if let Some(alert) = self.watch_alert(referral) {
@@ -200,7 +200,7 @@ impl ApplyContext<'_> {
                     stage: referral.stage,
                     commitment,
                     announced: referral.announced_arrival,
-                    arrived: AddedField(None),
+                    arrived: None,
                 };
                 self.state.update_referral(id, |referral| referral.escalated = None);
                 self.emit_referral_event(id, None, event);

@@ -10,7 +10,7 @@ pub(super) fn record(before: &Referral, after: &mut Referral) {
         return;
     };
     if after.stage >= Stage::Arrived && after.stage.is_open() {
-        if after.coordination.0.is_some() {
+        if after.coordination.is_some() {
             let coordination = after.coordination_mut();
             coordination.rerouted = false;
             coordination.texts.iter_mut().for_each(|text| text.outdated = false);

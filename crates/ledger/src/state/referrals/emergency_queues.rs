@@ -104,7 +104,7 @@ impl State {
 
     fn emergency_rate(&self, facility: &Facility, class: QueueClass) -> u8 {
         let default_rate = self.queue_rule_for(class).map_or(0, |rule| rule.default_rate);
-        facility.emergency_rate.0.unwrap_or(default_rate)
+        facility.emergency_rate.unwrap_or(default_rate)
     }
 
     pub(super) fn referral_for_booking(&self, booking: &Commitment) -> Option<&Referral> {

@@ -201,7 +201,7 @@ impl State {
             triage_seconds: u64::from(times.triage_seconds),
             return_seconds: u64::from(times.return_seconds),
             expire_seconds: u64::from(times.expire_seconds),
-            has_working_days: times.routine_working_days.0.is_some(),
+            has_working_days: times.routine_working_days.is_some(),
         }
     }
 
@@ -211,7 +211,7 @@ impl State {
         if !referral.is_routine() || self.is_emergency_referral(referral) {
             return None;
         }
-        self.referral_times().routine_working_days.0
+        self.referral_times().routine_working_days
     }
 
     /// Inserts a new or restored referral and starts its timer.
@@ -245,7 +245,7 @@ impl State {
                 referral.person = Some(survivor);
             }
             if let Some(rules) = &rules {
-                referral.acknowledgement.0 = rules.apply(&before, referral);
+                referral.acknowledgement = rules.apply(&before, referral);
             }
             if is_coordinated {
                 changes::record(&before, referral);

@@ -55,7 +55,7 @@ impl Referrals {
         let index = &mut self.notes;
         self.records.update(id.0, |referral| {
             index.update(id, referral, false);
-            referral.notes.0 = Some(Arc::new(ReferralNotes { entries }));
+            referral.notes = Some(Arc::new(ReferralNotes { entries }));
             index.update(id, referral, true);
         });
     }

@@ -12,10 +12,9 @@ impl State {
 
     #[inline]
     pub fn pathway_rule(&self, need: &Need) -> Option<PathwayRule> {
-        let pathway = need.pathway.0?;
+        let pathway = need.pathway?;
         let rule = self.pathway_rules().find(|rule| rule.pathway == pathway)?;
-        let limit_seconds =
-            need.onset.0.and(rule.onset_limit_seconds.0).unwrap_or(rule.limit_seconds);
+        let limit_seconds = need.onset.and(rule.onset_limit_seconds).unwrap_or(rule.limit_seconds);
         let primary = pathway.adapt_primary(rule.primary, need.traits().preferred);
         Some(PathwayRule { primary, limit_seconds, ..rule })
     }

@@ -2,7 +2,7 @@
 
 use crate::events::staff::StaffEvent;
 use crate::model::{
-    AddedField, Author, CaseAssignment, Facility, FacilityId, FacilityStatus, Job, Referral, Role,
+    Author, CaseAssignment, Facility, FacilityId, FacilityStatus, Job, Referral, Role,
 };
 use crate::state::{ApplyContext, State};
 use crate::{EventKind, Rejection};
@@ -11,7 +11,7 @@ use alloc::sync::Arc;
 impl State {
     fn open_centre(&self, id: FacilityId) -> Option<&Facility> {
         let facility = self.facilities.get(id.0.into())?;
-        let is_centre = facility.regulation.0.is_some() && facility.status == FacilityStatus::Open;
+        let is_centre = facility.regulation.is_some() && facility.status == FacilityStatus::Open;
         is_centre.then_some(facility)
     }
 
@@ -23,15 +23,16 @@ impl State {
     /// Returns the centre at which a login that works at a facility is a regulator. A login without
     /// an account has no job, so its identity provider decides who gets the centre's desk role.
     pub fn regulator_centre(&self, login: Author, works_at: FacilityId) -> Option<&Facility> {
-        let has_job = self.accounts.by_login(login).is_none_or(|account| {
-            account.profile.job.0 == Some(Job::Regulator) && !account.revoked
-        });
+        let has_job = self
+            .accounts
+            .by_login(login)
+            .is_none_or(|account| account.profile.job == Some(Job::Regulator) && !account.revoked);
         self.open_centre(works_at).filter(|_| login.role == Role::Desk && has_job)
     }
 
     /// Returns who has a case. It is nobody once that login has ceased to be a regulator.
     pub fn case_assignment(&self, referral: &Referral) -> Option<CaseAssignment> {
-        let assignment = referral.coordination.0.as_ref()?.assignment?;
+        let assignment = referral.coordination.as_ref()?.assignment?;
         self.regulator_centre(assignment.regulator, assignment.centre)?;
         referral.is_regulated().then_some(assignment)
     }
@@ -66,7 +67,7 @@ impl ApplyContext<'_> {
     /// Returns the caller and their centre, if they are a regulator.
     pub fn require_regulator(&self) -> Result<(Author, FacilityId), Rejection> {
         self.author
-            .zip(self.caller.facility.0)
+            .zip(self.caller.facility)
             .filter(|(login, centre)| self.state.regulator_centre(*login, *centre).is_some())
             .ok_or(Rejection::NotRegulator)
     }
@@ -74,12 +75,12 @@ impl ApplyContext<'_> {
     /// Makes a facility a regulation centre, or ends that. Returns whether the facility exists.
     pub fn set_regulation_centre(&mut self, facility: FacilityId, enabled: bool) -> bool {
         let Some(record) = self.state.facilities.get(facility.0.into()) else { return false };
-        if record.regulation.0.is_some() == enabled {
+        if record.regulation.is_some() == enabled {
             return true;
         }
 
         self.state.facilities.update(facility.0.into(), |record| {
-            record.regulation = AddedField(enabled.then(Arc::default));
+            record.regulation = enabled.then(Arc::default);
         });
         if enabled {
             self.state.regulation_centres.insert(facility);

@@ -35,7 +35,7 @@ impl State {
     /// needs only one.
     pub fn are_alternatives(&self, one: &Referral, other: &Referral) -> bool {
         other.need.kind.area().is_some_and(|area| self.is_alternative_to(one, area))
-            && other.additional.0.is_none()
+            && other.additional.is_none()
             && self.has_same_sender(one, other)
     }
 
@@ -43,7 +43,7 @@ impl State {
     pub fn is_alternative_to(&self, referral: &Referral, area: BedArea) -> bool {
         self.level.supports(Feature::OneBed)
             && referral.need.kind.area().is_some_and(|own| own != area)
-            && referral.additional.0.is_none()
+            && referral.additional.is_none()
             && referral.incident().is_none()
     }
 
@@ -88,7 +88,7 @@ impl State {
             return Vec::new();
         };
         if !self.is_emergency_referral(referral)
-            || referral.additional.0.is_some()
+            || referral.additional.is_some()
             || referral.incident().is_some()
         {
             return Vec::new();

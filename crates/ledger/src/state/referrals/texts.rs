@@ -118,7 +118,7 @@ impl State {
 
     /// Returns the text for the next phone, if the last one has had its time or is out of reach.
     fn due_alert(&self, id: ReferralId, referral: &Referral, now: Moment) -> Option<TextTopic> {
-        let awaited = referral.acknowledgement.0.filter(|it| it.receipt.is_none())?;
+        let awaited = referral.acknowledgement.filter(|it| it.receipt.is_none())?;
         let bed = referral.expected_bed()?;
         if now.seconds_since(awaited.requested) >= TEXT_WINDOW_SECONDS
             || self.alerted_patients(id, referral, bed).next()?.0 != id
@@ -148,7 +148,7 @@ impl State {
         // Every phone gets its first attempt before any gets a second.
         let (_, kind, phone) = phones
             .into_iter()
-            .filter(|(_, phone)| phone.covers(bed.ward, referral.need.pathway.0))
+            .filter(|(_, phone)| phone.covers(bed.ward, referral.need.pathway))
             .filter_map(|(kind, phone)| {
                 let is_same = |it: &OnCallPhone| it.number == phone.number;
                 let mut attempts = sent.clone();
@@ -187,7 +187,7 @@ fn is_current(referral: &Referral, text: &TransferText) -> bool {
         return referral.crew().is_some_and(|crew| crew.issued == since);
     }
     bed == referral.expected_bed()
-        && referral.acknowledgement.0.is_some_and(|it| it.requested == since)
+        && referral.acknowledgement.is_some_and(|it| it.requested == since)
 }
 
 impl Referral {

@@ -3,9 +3,9 @@
 use crate::events::referral::ReferralEvent;
 use crate::limits::{ARRIVAL_MARGIN_SECONDS, CORRECTION_WINDOW_SECONDS};
 use crate::model::{
-    Acknowledgement, AddedField, BasisKind, CloseReason, Commitment, CommitmentId,
-    ConsentRequestId, EndedReferral, Ending, Feature, Moment, Offer, OfferAnswer, Place, Referral,
-    ReferralId, Role, Stage, Status,
+    Acknowledgement, BasisKind, CloseReason, Commitment, CommitmentId, ConsentRequestId,
+    EndedReferral, Ending, Feature, Moment, Offer, OfferAnswer, Place, Referral, ReferralId, Role,
+    Stage, Status,
 };
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
@@ -29,14 +29,14 @@ impl Referral {
 
     /// Returns the transport stage that the arrival ended, while the patient's stay lasts.
     pub(crate) fn transport_before_arrival(&self) -> Option<Stage> {
-        let ended = self.before_close.0?;
+        let ended = self.before_close?;
         matches!(self.stage, Stage::Arrived | Stage::Admitted).then_some(ended.stage)
     }
 
     /// Clears that stage. Call it before the stay ends.
     fn clear_transport_before_arrival(&mut self) {
         if self.transport_before_arrival().is_some() {
-            self.before_close = AddedField(None);
+            self.before_close = None;
         }
     }
 
@@ -60,7 +60,7 @@ impl ApplyContext<'_> {
             unreachable!("a referral with a timer must exist")
         };
         let now = self.moment;
-        if referral.acknowledgement.0.and_then(Acknowledgement::timer).is_some_and(|at| at <= now) {
+        if referral.acknowledgement.and_then(Acknowledgement::timer).is_some_and(|at| at <= now) {
             return self.on_acknowledgement_timer(id);
         }
         if referral.next_review().is_some_and(|at| at <= now) {
@@ -206,7 +206,7 @@ impl ApplyContext<'_> {
                 referral.skip_service(service);
             }
             if alerts_sender {
-                referral.lost_ward = AddedField(Some(service));
+                referral.lost_ward = Some(service);
             }
             referral.restart_search(now);
         });
@@ -282,7 +282,7 @@ impl ApplyContext<'_> {
             referral.clear_transport_before_arrival();
             if is_undoable && referral.stage.is_on_the_way() {
                 let ended = EndedReferral { id, stage: referral.stage, commitment };
-                referral.before_close = AddedField(Some(ended));
+                referral.before_close = Some(ended);
             }
             referral.stage = Stage::Closed(reason);
             referral.since = now;
@@ -307,7 +307,7 @@ impl ApplyContext<'_> {
     }
 
     /// Advances a booking's referral when the patient arrives, or at the `time` that staff give.
-    pub fn on_arrival(&mut self, commitment: CommitmentId, time: AddedField<Moment>) {
+    pub fn on_arrival(&mut self, commitment: CommitmentId, time: Option<Moment>) {
         let record = self.state.commitments.get(commitment.0);
         let Some(id) = record.and_then(Commitment::referral) else { return };
         let now = self.moment;
@@ -326,7 +326,7 @@ impl ApplyContext<'_> {
             if keeps_transport && referral.stage > Stage::Accepted {
                 let ended =
                     EndedReferral { id, stage: referral.stage, commitment: Some(commitment) };
-                referral.before_close = AddedField(Some(ended));
+                referral.before_close = Some(ended);
             }
             referral.stage = Stage::Arrived;
             referral.since = now;
@@ -356,13 +356,13 @@ impl ApplyContext<'_> {
         let now = self.moment;
         let expected = self.expected_arrival(booking);
         let place = booking.place;
-        let basis = AddedField(booking.basis().copied());
+        let basis = booking.basis().copied();
         let (service, ..) = self.locate_place(place);
         let stage = self.state.update_referral(id, |referral| {
             referral.clear_transport_before_arrival();
             // A patient who moves on after arriving may have been treated already.
-            referral.watch.0.take_if(|_| referral.stage >= Stage::Arrived);
-            if let Some(watch) = &mut referral.watch.0 {
+            referral.watch.take_if(|_| referral.stage >= Stage::Arrived);
+            if let Some(watch) = &mut referral.watch {
                 watch.next_review = Some(now);
             }
             if referral.stage != Stage::Returned {
@@ -381,7 +381,7 @@ impl ApplyContext<'_> {
             referral.expected_arrival = expected;
             referral.announced_arrival = Moment::ZERO;
             referral.commitment = Some(to);
-            referral.lost_ward = AddedField(None);
+            referral.lost_ward = None;
             referral.stage
         });
         let at = self.facility_of(to);
@@ -389,7 +389,7 @@ impl ApplyContext<'_> {
         self.emit_referral_event(
             id,
             at,
-            ReferralEvent::Advanced { stage, commitment: to, announced, arrived: AddedField(None) },
+            ReferralEvent::Advanced { stage, commitment: to, announced, arrived: None },
         );
     }
 }

@@ -29,13 +29,13 @@ struct Destination<'a> {
 
 impl Destination<'_> {
     fn declaration(&self, capability: Capability) -> Option<&DeclaredCapability> {
-        self.facility.profile.capabilities.0.as_ref()?.get(capability)
+        self.facility.profile.capabilities.as_ref()?.get(capability)
     }
 
     /// Returns the latest arrival of a patient who is sent for a pathway's preferred treatment.
     fn time_limit(&self) -> Option<Moment> {
         let treatment = self.referral.treatment().filter(|it| it.tier == TreatmentTier::Primary)?;
-        let start = self.referral.need.onset.0.unwrap_or(self.referral.requested);
+        let start = self.referral.need.onset.unwrap_or(self.referral.requested);
         Some(start.plus_seconds(treatment.arrival_limit_seconds().into()))
     }
 
@@ -79,7 +79,7 @@ impl Destination<'_> {
     /// the future.
     fn next_review(&self, declared: CapabilitySet) -> Option<Moment> {
         let hours = self.relied_on(declared).iter().filter_map(|capability| {
-            let all = self.facility.profile.capabilities.0.as_ref()?;
+            let all = self.facility.profile.capabilities.as_ref()?;
             all.next_boundary(all.get(capability)?, self.arrival)
         });
         let limit = self.time_limit().filter(|limit| self.arrival <= *limit);
@@ -114,7 +114,7 @@ impl State {
 
     /// Returns the alert for a referral whose destination is no longer right for its patient.
     pub(super) fn watch_alert(&self, referral: &Referral) -> Option<BedAlert> {
-        let watch = referral.watch.0?;
+        let watch = referral.watch?;
         let destination = self.watched_destination(referral)?;
 
         if let Some(alert) = destination.capability_alert(watch) {
@@ -171,22 +171,22 @@ impl State {
 
         // Most referrals need no review, and so no update of their timer and indexes.
         if watch.next_review == referral.next_review() {
-            self.referrals.records.update(id.0, |referral| referral.watch.0 = Some(watch));
+            self.referrals.records.update(id.0, |referral| referral.watch = Some(watch));
         } else {
-            self.update_referral(id, |referral| referral.watch.0 = Some(watch));
+            self.update_referral(id, |referral| referral.watch = Some(watch));
         }
     }
 
     /// Sets the time of a travelling patient's next review.
     pub(super) fn schedule_review(&mut self, id: ReferralId) {
         let Some(referral) = self.referrals.records.get(id.0) else { return };
-        let (Some(watch), Some(_)) = (referral.watch.0, referral.pending_booking()) else { return };
+        let (Some(watch), Some(_)) = (referral.watch, referral.pending_booking()) else { return };
 
         let next_review =
             self.watched_destination(referral).and_then(|it| it.next_review(watch.declared));
         if next_review != watch.next_review {
             let watch = DestinationWatch { next_review, ..watch };
-            self.update_referral(id, |referral| referral.watch.0 = Some(watch));
+            self.update_referral(id, |referral| referral.watch = Some(watch));
         }
     }
 }
@@ -195,7 +195,7 @@ impl ApplyContext<'_> {
     /// Extends the watch of a patient who keeps their bed to their new requirements and onset.
     pub fn on_need_changed(&mut self, id: ReferralId) {
         let referral = self.state.referrals.records.get(id.0);
-        if let Some(earlier) = referral.and_then(|it| it.pending_booking().and(it.watch.0)) {
+        if let Some(earlier) = referral.and_then(|it| it.pending_booking().and(it.watch)) {
             self.state.start_watch(id, Some(earlier));
             self.review_alert(id);
         }

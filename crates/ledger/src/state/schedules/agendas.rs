@@ -2,7 +2,7 @@
 
 use crate::collections::derived::Derived;
 use crate::events::EventKind;
-use crate::model::{AddedField, Agenda, AgendaId, AgendaShape, Ending, FacilityId, ServiceId};
+use crate::model::{Agenda, AgendaId, AgendaShape, Ending, FacilityId, ServiceId};
 use crate::state::{ApplyContext, State, Timer};
 use alloc::collections::BTreeSet;
 use alloc::sync::Arc;
@@ -37,12 +37,12 @@ impl ApplyContext<'_> {
             facility,
             shape,
             blocked: BTreeSet::new(),
-            dropped: AddedField(None),
-            closed: AddedField(None),
-            sessions: AddedField(None),
-            served: AddedField(None),
-            evicted_weeks: AddedField(is_weekly.then_some(0)),
-            staffing: AddedField(None),
+            dropped: None,
+            closed: None,
+            sessions: None,
+            served: None,
+            evicted_weeks: is_weekly.then_some(0),
+            staffing: None,
             taken: Derived::default(),
             suspended: Derived(self.state.suspended_slots(facility, &shape)),
         };
@@ -53,7 +53,7 @@ impl ApplyContext<'_> {
         });
         self.state.refresh_availability(service);
         self.state.on_agenda_changed(service, id, self.moment);
-        let weekly = AddedField(is_weekly.then_some(true));
+        let weekly = is_weekly.then_some(true);
         self.emit(
             Some(facility),
             EventKind::AgendaPublished { service, agenda: id, shape, weekly },
@@ -66,7 +66,7 @@ impl ApplyContext<'_> {
     pub fn set_agenda_weeks(&mut self, id: AgendaId, rows: u16) -> bool {
         let changed = self.state.agendas.update(u64::from(id.0), |agenda| {
             let end = rows.checked_mul(agenda.shape.columns)?;
-            if rows <= agenda.evicted_weeks.0? || !agenda.taken.slot_counts_from(end).is_empty() {
+            if rows <= agenda.evicted_weeks? || !agenda.taken.slot_counts_from(end).is_empty() {
                 return None;
             }
             agenda.shape.rows = rows;
@@ -77,7 +77,7 @@ impl ApplyContext<'_> {
         self.state.refresh_suspended_slots(id);
         self.state.refresh_busy_slots(id);
         self.state.on_agenda_changed(service, id, self.moment);
-        let weekly = AddedField(Some(true));
+        let weekly = Some(true);
         self.emit(
             Some(facility),
             EventKind::AgendaPublished { service, agenda: id, shape, weekly },
@@ -103,7 +103,7 @@ impl ApplyContext<'_> {
         }
         self.state.deadlines.remove(&(due_at, Timer::Agenda(id)));
         let next = self.state.agendas.update(u64::from(id.0), |agenda| {
-            *agenda.evicted_weeks.0.get_or_insert(0) += 1;
+            *agenda.evicted_weeks.get_or_insert(0) += 1;
             agenda.trim_slot_data();
             (agenda.next_eviction().1, Timer::Agenda(id))
         });

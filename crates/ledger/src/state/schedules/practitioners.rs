@@ -76,7 +76,7 @@ impl State {
     /// Recomputes the busy slots of an agenda whose slots or practitioners changed.
     pub fn refresh_busy_slots(&mut self, id: AgendaId) {
         let staffed =
-            self.agendas.get(u64::from(id.0)).filter(|candidate| candidate.staffing.0.is_some());
+            self.agendas.get(u64::from(id.0)).filter(|candidate| candidate.staffing.is_some());
         if let Some(busy) = staffed.map(|agenda| self.busy_slots(agenda)) {
             self.update_busy_slots(id, |busy_set| *busy_set = busy);
         }
@@ -84,7 +84,7 @@ impl State {
 
     fn update_busy_slots(&mut self, id: AgendaId, change: impl FnOnce(&mut BTreeSet<u16>)) {
         self.agendas.update_derived(u64::from(id.0), |agenda| {
-            if let Some(staffing) = &mut agenda.staffing.0 {
+            if let Some(staffing) = &mut agenda.staffing {
                 change(&mut Arc::make_mut(staffing).busy);
             }
         });
@@ -140,7 +140,7 @@ impl State {
         let Some(before) = self.agendas.get(u64::from(id.0)).cloned() else { return };
         let staffing = || Arc::new(Staffing { runs: runs.to_vec(), ..Staffing::default() });
         let after = self.agendas.update(u64::from(id.0), |agenda| {
-            agenda.staffing.0 = (!runs.is_empty()).then(staffing);
+            agenda.staffing = (!runs.is_empty()).then(staffing);
             agenda.clone()
         });
         let Some(after) = after else { return };

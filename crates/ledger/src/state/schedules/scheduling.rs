@@ -38,11 +38,10 @@ impl ApplyContext<'_> {
     pub fn apply_schedule_event(&mut self, event: ScheduleEvent) -> bool {
         let revision = self.revision;
         let facility = match &event {
-            ScheduleEvent::Put { service, timetable } => self.update_service(*service, |record| {
-                record.timetable.0 = Some(Arc::clone(timetable))
-            }),
+            ScheduleEvent::Put { service, timetable } => self
+                .update_service(*service, |record| record.timetable = Some(Arc::clone(timetable))),
             ScheduleEvent::Rolled { service, horizon } => self.update_service(*service, |record| {
-                if let Some(timetable) = record.timetable.0.as_mut().map(Arc::make_mut) {
+                if let Some(timetable) = record.timetable.as_mut().map(Arc::make_mut) {
                     timetable.horizon = horizon.clone();
                     timetable.version = revision;
                 }
@@ -50,19 +49,19 @@ impl ApplyContext<'_> {
             ScheduleEvent::Attending { commitment } => {
                 let confirmed_at = Some(self.moment);
                 self.state.commitments.update(commitment.0, |item| {
-                    item.extras_mut().attendance_confirmed_at.0 = confirmed_at
+                    item.extras_mut().attendance_confirmed_at = confirmed_at
                 });
                 self.facility_of(*commitment)
             }
             ScheduleEvent::Called { commitment, reached } => {
                 let all = &mut self.state.commitments;
                 let called = reached.then_some(self.moment);
-                all.update(commitment.0, |item| item.extras_mut().called.0 = called);
+                all.update(commitment.0, |item| item.extras_mut().called = called);
                 self.facility_of(*commitment)
             }
             ScheduleEvent::LinkAnswered { commitment, reply } => {
-                if let Some(reply) = reply.0 {
-                    self.state.replies.record(reply, self.moment);
+                if let Some(reply) = reply {
+                    self.state.replies.record(*reply, self.moment);
                 }
                 self.facility_of(*commitment)
             }
@@ -71,7 +70,7 @@ impl ApplyContext<'_> {
                 self.update_service(*service, |record| put_waiting_entry(record, entry))
             }
             ScheduleEvent::Left { service, person } => self.update_service(*service, |record| {
-                record.waiting.0.take_if(|list| {
+                record.waiting.take_if(|list| {
                     Arc::make_mut(list).entries.retain(|item| item.person != *person);
                     list.entries.is_empty()
                 });
@@ -84,15 +83,15 @@ impl ApplyContext<'_> {
                 self.state.agendas.get(agenda.0.into()).map(|agenda| agenda.facility)
             }
             ScheduleEvent::QuotasSet { agenda, sessions } => {
-                self.update_agenda(*agenda, |record| record.sessions.0.clone_from(sessions))
+                self.update_agenda(*agenda, |record| record.sessions.clone_from(sessions))
             }
             ScheduleEvent::KeptClosed { agenda, slots } => self.update_agenda(*agenda, |record| {
                 let slots = slots.clone();
-                record.closed.0 = (!slots.is_empty()).then(|| Arc::new(SlotList { slots }));
+                record.closed = (!slots.is_empty()).then(|| Arc::new(SlotList { slots }));
             }),
             ScheduleEvent::ModalitySet { commitment, modality } => {
                 let all = &mut self.state.commitments;
-                all.update(commitment.0, |item| item.extras_mut().modality.0 = Some(*modality));
+                all.update(commitment.0, |item| item.extras_mut().modality = Some(*modality));
                 self.facility_of(*commitment)
             }
             ScheduleEvent::PractitionersSet { agenda, runs } => {
@@ -132,7 +131,7 @@ impl ApplyContext<'_> {
     fn set_consultation(&mut self, id: CommitmentId, started: bool) -> Option<FacilityId> {
         let since = self.moment;
         let call = self.author.filter(|_| started).map(|by| Consultation { by, since });
-        self.state.commitments.update(id.0, |item| item.extras_mut().consultation.0 = call);
+        self.state.commitments.update(id.0, |item| item.extras_mut().consultation = call);
         self.facility_of(id)
     }
 
@@ -173,7 +172,7 @@ impl ApplyContext<'_> {
 
     fn drop_slots(&mut self, id: AgendaId, slots: Range<u16>, dropped: bool) -> Option<FacilityId> {
         self.update_agenda(id, |agenda| {
-            let record = Arc::make_mut(agenda.dropped.0.get_or_insert_default());
+            let record = Arc::make_mut(agenda.dropped.get_or_insert_default());
             for set in [&mut record.slots, &mut agenda.blocked] {
                 if dropped {
                     set.extend(slots.clone());
@@ -181,7 +180,7 @@ impl ApplyContext<'_> {
                     set.retain(|slot| !slots.contains(slot));
                 }
             }
-            agenda.dropped.0.take_if(|record| record.slots.is_empty());
+            agenda.dropped.take_if(|record| record.slots.is_empty());
         })
     }
 
@@ -200,7 +199,7 @@ impl ApplyContext<'_> {
 }
 
 fn put_waiting_entry(service: &mut Service, entry: &WaitingEntry) {
-    let list = &mut Arc::make_mut(service.waiting.0.get_or_insert_default()).entries;
+    let list = &mut Arc::make_mut(service.waiting.get_or_insert_default()).entries;
     match list.iter_mut().find(|item| item.person == entry.person) {
         Some(item) => item.clone_from(entry),
         // A new entry goes last, and a restored one returns to its position.

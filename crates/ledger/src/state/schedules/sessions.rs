@@ -40,11 +40,11 @@ impl State {
         }
         let Ok(service) = self.service_id_of(Place::Slot(slot)) else { return };
         self.services.update(u64::from(service.0), |service| {
-            service.attendance.0.get_or_insert_default().record_ending(ending, delta);
+            service.attendance.get_or_insert_default().record_ending(ending, delta);
         });
         if ending == Ending::Fulfilled {
             self.agendas.update(u64::from(slot.agenda.0), |agenda| {
-                let slots = &mut Arc::make_mut(agenda.served.0.get_or_insert_default()).slots;
+                let slots = &mut Arc::make_mut(agenda.served.get_or_insert_default()).slots;
                 let at = slots.partition_point(|index| *index < slot.index);
                 if delta > 0 {
                     slots.insert(at, slot.index);
@@ -59,7 +59,7 @@ impl State {
 impl ApplyContext<'_> {
     /// Returns the properties that decide which slot quotas the caller may use.
     pub fn booker(&self) -> Booker {
-        self.state.booker(self.author, self.caller.facility.0)
+        self.state.booker(self.author, self.caller.facility)
     }
 
     /// Assigns sessions (occurrences of shifts, with their quotas) to a service's agendas, with the
@@ -77,7 +77,7 @@ impl ApplyContext<'_> {
         let Ok(service) = self.state.require_open_clinic(id) else { return };
         let (all, declared) =
             specified.map_or((&[][..], 0), |specified| (&specified.list, specified.overbooking));
-        let overbooking = service.attendance.0.unwrap_or_default().overbooking_percent(declared);
+        let overbooking = service.attendance.unwrap_or_default().overbooking_percent(declared);
         let by_practitioner: Vec<_> =
             all.chunk_by(|item, next| item.practitioner == next.practitioner).collect();
         for &agenda in Arc::clone(&service.agendas).iter() {
@@ -92,17 +92,17 @@ impl ApplyContext<'_> {
             if existing.is_weekly() {
                 for session in &mut list {
                     let overbooking = overbooking_rate(existing, session, overbooking);
-                    session.weekly.0 = Some(Weekly { repeats: 0, overbooking });
+                    session.weekly = Some(Weekly { repeats: 0, overbooking });
                 }
                 list =
                     append_sessions(existing, if is_old { Moment::MAX } else { self.moment }, list);
-                let rates = list.iter().filter_map(|item| Some(item.weekly.0?.overbooking));
+                let rates = list.iter().filter_map(|item| Some(item.weekly?.overbooking));
                 overbooking = rates.max().unwrap_or(0);
             }
             // Copy the list, because converting it would keep a single session on the heap.
             let list = SmallVec::from(list.as_slice());
             let sessions = (!list.is_empty()).then(|| Arc::new(Sessions { list, overbooking }));
-            if sessions != existing.sessions.0 {
+            if sessions != existing.sessions {
                 self.apply_schedule_event(ScheduleEvent::QuotasSet { agenda, sessions });
             }
         }
@@ -122,8 +122,8 @@ fn sessions_of(agenda: &Agenda, by_practitioner: &[&[Session]]) -> Vec<Session> 
         list.extend_from_slice(&later[..later.partition_point(|session| session.from < end)]);
     }
     list.retain_mut(|session| {
-        let practitioner = session.practitioner.0.take();
-        let is_plain = practitioner.is_none() && agenda.staffing.0.is_none();
+        let practitioner = session.practitioner.take();
+        let is_plain = practitioner.is_none() && agenda.staffing.is_none();
         let mut slots = agenda.slots_between(session.from, session.until);
         (is_plain && !agenda.is_weekly())
             || slots.any(|index| agenda.practitioner(index) == practitioner)
@@ -153,7 +153,7 @@ fn overbooking_rate(agenda: &Agenda, session: &Session, wanted: u8) -> u8 {
     let Some((slot, _)) = taken.find(|(_, count)| *count > agenda.shape.capacity) else {
         return wanted;
     };
-    let previous = agenda.session(*slot).and_then(|(existing, _)| existing.weekly.0);
+    let previous = agenda.session(*slot).and_then(|(existing, _)| existing.weekly);
     previous
         .map(|previous| previous.overbooking)
         .filter(|previous| *previous <= wanted)
@@ -165,7 +165,7 @@ fn overbooking_rate(agenda: &Agenda, session: &Session, wanted: u8) -> u8 {
 fn append_sessions(agenda: &Agenda, cutoff: Moment, next: Vec<Session>) -> Vec<Session> {
     let cutoff = next.first().map_or(cutoff, |first| first.from.min(cutoff));
     let existing =
-        agenda.sessions.0.iter().flat_map(|all| &all.list).flat_map(|item| item.occurrences());
+        agenda.sessions.iter().flat_map(|all| &all.list).flat_map(|item| item.occurrences());
     let retained = existing.filter(|session| session.until <= cutoff && has_slots(agenda, session));
     Session::merge_recurring(retained.chain(next))
 }

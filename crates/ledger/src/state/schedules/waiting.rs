@@ -86,11 +86,8 @@ impl ApplyContext<'_> {
         service: &Service,
         entry: &WaitingEntry,
     ) -> Result<(), Rejection> {
-        let here = self
-            .caller
-            .facility
-            .0
-            .is_none_or(|caller_facility| caller_facility == service.facility);
+        let here =
+            self.caller.facility.is_none_or(|caller_facility| caller_facility == service.facility);
         let allowed = self.author.is_some_and(|caller| {
             caller == entry.author
                 || caller.role == Role::Operator

@@ -6,8 +6,8 @@
 
 use crate::limits::WAITING_LEAD_TIME_SECONDS;
 use crate::model::{
-    AddedField, Commitment, CommitmentId, Ending, Feature, Moment, Place, ServiceId, SlotId,
-    Status, WaitingEntry,
+    Commitment, CommitmentId, Ending, Feature, Moment, Place, ServiceId, SlotId, Status,
+    WaitingEntry,
 };
 use crate::state::{ApplyContext, State};
 use crate::{Rejection, ScheduleEvent};
@@ -97,7 +97,7 @@ impl ApplyContext<'_> {
     pub fn store_waiting_entry(&mut self, service: ServiceId, entry: WaitingEntry) {
         let has_visit = self.state.level.supports(Feature::ReportFacts)
             && self.state.booking_to_replace(service, &entry, Moment::ZERO).is_some();
-        let has_visit = AddedField(has_visit.then_some(true));
+        let has_visit = has_visit.then_some(true);
         self.apply_schedule_event(ScheduleEvent::Waiting { service, entry, has_visit });
     }
 

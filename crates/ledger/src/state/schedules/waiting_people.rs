@@ -45,7 +45,7 @@ impl ApplyContext<'_> {
             }
             kept.earliest = kept.earliest.min(removed.earliest);
             kept.latest = kept.latest.max(removed.latest);
-            kept.hours = removed.hours.clone().or(&kept.hours);
+            kept.hours = removed.hours.clone().or_else(|| kept.hours.clone());
             if self.state.offered_hold(&kept, self.moment).is_none() {
                 kept.hold = removed.hold.take();
             }

@@ -12,7 +12,7 @@ const WITH_BOARD: &str = "
 /// Returns the number of beds on the ICU's board.
 fn board_size(script: &Script) -> Option<usize> {
     let ward = script.ledger.service(script.service("OCIMB000011/icu"))?.ward.as_ref()?;
-    Some(ward.board.0.as_ref()?.beds.len())
+    Some(ward.board.as_ref()?.beds.len())
 }
 
 #[test]

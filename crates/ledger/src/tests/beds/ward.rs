@@ -59,7 +59,7 @@ fn report_is_compared_with_recorded_arrivals() {
         let script = check(table);
         let (_, service) =
             script.ledger.service_of(script.place("OCIMB000011/icu")).expect("the service exists");
-        service.ward.as_ref().and_then(|ward| ward.contradicted.0)
+        service.ward.as_ref().and_then(|ward| ward.contradicted)
     };
     let arrivals = "
         1 d1 book OCIMB000011/icu arrival=100 => granted 0 at 0

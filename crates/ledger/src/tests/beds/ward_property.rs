@@ -102,7 +102,7 @@ impl Scenario {
         scenario.apply(Operation::PutInstitution(PutInstitution {
             code,
             institution,
-            expected: AddedField(None),
+            expected: None,
         }));
         let bed =
             BedType { ventilator: true, censable: false, ..BedType::standard(BedArea::Intensive) };
@@ -188,11 +188,11 @@ impl Scenario {
             person: None,
             triage: None,
             request_consent: false,
-            allow_conflict: AddedField(None),
+            allow_conflict: None,
             overcapacity: None,
-            agreed: AddedField(None),
-            visit: AddedField(None),
-            summary: AddedField(None),
+            agreed: None,
+            visit: None,
+            summary: None,
         }));
         if outcome.granted().is_some() {
             assert!(without_bed < capacity, "a bed was granted twice: {without_bed} of {capacity}");
@@ -337,8 +337,8 @@ fn report(
         available: free,
         accounted_through,
         exceptions,
-        counted: AddedField(None),
-        board: AddedField(None),
+        counted: None,
+        board: None,
     }
 }
 

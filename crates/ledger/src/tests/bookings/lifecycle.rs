@@ -354,11 +354,11 @@ fn mass_expiry_is_spread_over_several_entries() {
             person: None,
             triage: None,
             request_consent: false,
-            allow_conflict: crate::model::AddedField(None),
+            allow_conflict: None,
             overcapacity: None,
-            agreed: crate::model::AddedField(None),
-            visit: crate::model::AddedField(None),
-            summary: crate::model::AddedField(None),
+            agreed: None,
+            visit: None,
+            summary: None,
         }))
     };
     let holds: alloc::vec::Vec<_> = (0..3_600).map(hold).collect();

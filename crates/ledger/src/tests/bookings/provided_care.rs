@@ -35,7 +35,7 @@ fn run_at(level: u8, default: &str, steps: &[&str]) -> Script {
 fn care_of(script: &Script) -> impl Iterator<Item = &ProvidedCare> {
     script.events.iter().filter_map(|event| match &event.kind {
         EventKind::Ended { provided, .. } | EventKind::Exchanged { provided, .. } => {
-            provided.0.as_ref()
+            provided.as_ref()
         }
         _ => None,
     })
@@ -159,7 +159,7 @@ fn discharge_is_dated_between_the_arrival_and_now() {
         ));
 
         let times = script.events.iter().filter_map(|event| match event.kind {
-            EventKind::Ended { time, .. } => Some(time.0?.seconds() - START_SECONDS),
+            EventKind::Ended { time, .. } => Some(time?.seconds() - START_SECONDS),
             _ => None,
         });
         assert_eq!(times.collect::<Vec<_>>(), [journalled]);
@@ -171,6 +171,6 @@ fn care_has_its_facilitys_zone_from_level_twelve() {
     for (level, expected) in [(11, None), (12, Some("America/Mexico_City"))] {
         let script = run_at(level, "unaffiliated=IMB", &[AT_IST, ADMISSION, DISCHARGE]);
         let care = care_of(&script).next().unwrap();
-        assert_eq!(care.zone.0.as_deref(), expected);
+        assert_eq!(care.zone.as_deref(), expected);
     }
 }

@@ -54,5 +54,5 @@ fn two_slot_visit_moves_both_slots_to_one_practitioner() {
     let place = |id| script.ledger.commitment(CommitmentId(id)).unwrap().place;
     assert_eq!([5, 6].map(place), ["2-1", "2-2"].map(|slot| script.place(slot)));
     let moved = script.ledger.commitment(CommitmentId(3)).unwrap();
-    assert_eq!(moved.extras().successor.0, Some(CommitmentId(6)));
+    assert_eq!(moved.extras().successor, Some(CommitmentId(6)));
 }

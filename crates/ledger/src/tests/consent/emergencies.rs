@@ -213,6 +213,6 @@ fn lowered_referral_needs_another_basis_until_its_patient_leaves() {
         let offer = script.ledger.referral(ReferralId(0)).unwrap().acceptance().unwrap();
         assert_eq!(bed.status, Status::Booked, "{steps}");
         assert_eq!(bed.effective_basis().map(|basis| basis.kind), expected, "{steps}");
-        assert_eq!(offer.basis.0.map(|basis| basis.kind), expected, "{steps}");
+        assert_eq!(offer.basis.map(|basis| basis.kind), expected, "{steps}");
     }
 }

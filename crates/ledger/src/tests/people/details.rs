@@ -34,8 +34,8 @@ fn script_with_stored_details() -> (Script, [PersonId; 2]) {
     let summary = PutSummary {
         case: BOOKING,
         value: Some(encrypted_value(9)),
-        age: AddedField(None),
-        whole: AddedField(Sealed::new(&[1; 900])),
+        age: None,
+        whole: Sealed::new(&[1; 900]),
     };
     apply(&mut script, Operation::PutSummary(summary)).unwrap();
     (script, [first, second])
@@ -52,7 +52,7 @@ fn put_phone(person: PersonId, byte: u8) -> Operation {
         set,
         clear: Vec::new(),
         add_only: Vec::new(),
-        age: AddedField(None),
+        age: None,
     })
 }
 
@@ -72,7 +72,7 @@ pub(crate) fn apply(script: &mut Script, operation: Operation) -> Result<(), Rej
 
 pub(crate) fn set_retention(script: &mut Script, days: Option<u16>) {
     let (version, policy) = script.ledger.policy().unwrap();
-    let policy = Policy { details_days: AddedField(days), ..policy.clone() };
+    let policy = Policy { details_days: days, ..policy.clone() };
     apply(script, Operation::PutPolicy(PutPolicy { replaces: Some(version), policy })).unwrap();
 }
 
@@ -146,9 +146,9 @@ fn long_reason_follows_its_summary() {
         Vec::from_iter(reasons.map(|stub| script.ledger.long_reason(stub).bytes()[0]))
     };
     let put = |byte: u8| {
-        let whole = AddedField(Sealed::new(&[byte; 900]));
+        let whole = Sealed::new(&[byte; 900]);
         let value = Some(encrypted_value(byte));
-        Operation::PutSummary(PutSummary { case: BOOKING, value, age: AddedField(None), whole })
+        Operation::PutSummary(PutSummary { case: BOOKING, value, age: None, whole })
     };
 
     for byte in [1, 2] {
@@ -172,7 +172,7 @@ fn only_a_different_phone_clears_its_verification() {
         Operation::VerifyPhone(VerifyPhone {
             person,
             phone: encrypted_value(byte),
-            attestation: AddedField(None),
+            attestation: None,
         })
     };
     assert_eq!(apply(&mut script, verify(2)), Err(Rejection::PhoneChanged));

@@ -1,9 +1,7 @@
 //! Citizens' renewable sessions: their lifetimes, their limits, and what ends them.
 
 use crate::limits::SESSIONS_PER_LOGIN_MAX;
-use crate::model::{
-    AddedField, Author, CitizenSession, Role, SessionGrant, SessionId, SessionPhone, Text,
-};
+use crate::model::{Author, CitizenSession, Role, SessionGrant, SessionId, SessionPhone, Text};
 use crate::operations::{PutPolicy, RenewSession, RevokeSessions, StartSession};
 use crate::tests::recovery::restoring::assert_restore_round_trips;
 use crate::tests::script::Script;
@@ -28,7 +26,7 @@ fn family() -> Script {
     );
     let (version, policy) = script.ledger.policy().unwrap();
     let mut put = PutPolicy { replaces: Some(version), policy: policy.clone() };
-    put.policy.details_days = AddedField(Some(70));
+    put.policy.details_days = Some(70);
     assert_eq!(send(&mut script, 0, "o1", Operation::PutPolicy(put)), "policy 2");
     script.lines("0 o1 phone 1 first => person 1");
     script
@@ -199,7 +197,7 @@ fn session_that_changes_the_phone_lasts_one_more_hour() {
 
     for (second, number) in [(10 * DAY, "second"), (10 * DAY + 3_000, "third")] {
         let (moment, mut change) = script.parse_line(&format!("{second} c1 phone 1 {number}"));
-        change.caller.session.0 = Some(CitizenSession::ByPhone { code: 1 });
+        change.caller.session = Some(CitizenSession::ByPhone { code: 1 });
         assert_eq!(script.apply(moment, change), "person 1");
         assert_eq!(stored(&script), [changer]);
     }

@@ -65,7 +65,7 @@ fn own_patients_care_is_charged_to_nobody() {
         864600 f1 fulfil 0 => ok");
 
     let care = script.events.iter().find_map(|event| match &event.kind {
-        EventKind::Ended { provided, .. } => Some(provided.0.as_ref()),
+        EventKind::Ended { provided, .. } => Some(provided.as_ref()),
         _ => None,
     });
     assert_eq!(care, Some(None));

@@ -3,9 +3,9 @@
 use super::bookings::restore_with;
 use crate::limits::DROPPED_FACILITIES_MAX;
 use crate::model::{
-    AddedField, AgendaId, Author, Capability, CapabilityHours, ChangeTopic, CommitmentId,
-    DeclaredCapability, DroppedChanges, DroppedEntry, FacilityCapabilities, FacilityEdit,
-    FacilityId, FacilityStatus, Moment, RecoveryAction, ServiceId, Sex, Status, Text, ZoneOffset,
+    AgendaId, Author, Capability, CapabilityHours, ChangeTopic, CommitmentId, DeclaredCapability,
+    DroppedChanges, DroppedEntry, FacilityCapabilities, FacilityEdit, FacilityId, FacilityStatus,
+    Moment, RecoveryAction, ServiceId, Sex, Status, Text, ZoneOffset,
 };
 use crate::operations::{EditFacility, SetBeds, SettleRecoveryItem};
 use crate::tests::check;
@@ -44,7 +44,7 @@ pub(super) fn restored_after(
 pub(super) fn dropped(ledger: &Ledger) -> Vec<String> {
     let open = ledger.recovery_items(None).into_iter().filter(|item| !item.dismissed);
     open.filter_map(|item| {
-        let changes = item.changes.0.as_ref()?;
+        let changes = item.changes.as_ref()?;
         let facility = item.facility.map_or(String::from("-"), |clues| clues.to_string());
         Some(format!("{:?} {} {facility} {}", changes.topic, changes.author?, changes.count))
     })
@@ -53,7 +53,7 @@ pub(super) fn dropped(ledger: &Ledger) -> Vec<String> {
 
 /// Returns the edits of all items, each with whether it is a removal.
 pub(super) fn edits(ledger: &Ledger) -> Vec<(DroppedEntry, bool)> {
-    let all = ledger.recovery_items(None).into_iter().filter_map(|item| item.changes.0.as_ref());
+    let all = ledger.recovery_items(None).into_iter().filter_map(|item| item.changes.as_ref());
     all.flat_map(|it| &it.edits).map(|edit| (edit.entry.clone(), edit.is_removal)).collect()
 }
 
@@ -162,7 +162,7 @@ fn lost_capability_stays_lost_and_a_new_one_is_listed() {
         let capabilities = Some(Arc::new(FacilityCapabilities { declared, offsets: Vec::new() }));
         let edit =
             FacilityEdit { telephone: None, address: None, capabilities, follow_catalogue: false };
-        let edit = EditFacility { facility: FacilityId(0), edit, expected: AddedField(None) };
+        let edit = EditFacility { facility: FacilityId(0), edit, expected: None };
         apply(script, Operation::EditFacility(edit));
     };
     let all = [Capability::THROMBOLYSIS, Capability::NEUROSURGERY];
@@ -190,7 +190,7 @@ fn shorter_hours_of_a_capability_stay_and_longer_ones_are_listed() {
         let capabilities = Some(Arc::new(all));
         let edit =
             FacilityEdit { telephone: None, address: None, capabilities, follow_catalogue: false };
-        let edit = EditFacility { facility: FacilityId(0), edit, expected: AddedField(None) };
+        let edit = EditFacility { facility: FacilityId(0), edit, expected: None };
         apply(script, Operation::EditFacility(edit));
     };
 
@@ -201,7 +201,7 @@ fn shorter_hours_of_a_capability_stay_and_longer_ones_are_listed() {
         declare(&mut script, later);
 
         let ledger = restore_with(&earlier, &script.events[count..], Some(&script.ledger), KEEP);
-        let all = ledger.facility(FacilityId(0)).unwrap().profile.capabilities.0.clone().unwrap();
+        let all = ledger.facility(FacilityId(0)).unwrap().profile.capabilities.clone().unwrap();
         assert_eq!((all.declared[0].hours[0].end_minute, dropped(&ledger).len()), (kept, listed));
     }
 }
@@ -236,7 +236,7 @@ fn longer_retention_stays_and_a_shorter_one_is_listed() {
             &format!("1 o1 policy consent:all:all details={later} replaces=1 => policy 2"),
             KEEP,
         );
-        let days = script.ledger.policy().unwrap().1.details_days.0;
+        let days = script.ledger.policy().unwrap().1.details_days;
         assert_eq!((days, dropped(&script.ledger).len()), (Some(kept), listed));
     }
 }
@@ -302,7 +302,7 @@ fn large_import_is_one_item_that_can_be_dismissed_and_reopened() {
     let items = script.ledger.recovery_items(None);
     let is_import = |changes: &DroppedChanges| changes.topic == ChangeTopic::Facilities;
     let subject =
-        items.iter().find(|it| it.changes.0.as_ref().is_some_and(is_import)).unwrap().subject;
+        items.iter().find(|it| it.changes.as_ref().is_some_and(is_import)).unwrap().subject;
     for (action, open) in [(RecoveryAction::Dismiss, 0), (RecoveryAction::Reopen, 1)] {
         apply(&mut script, Operation::SettleRecoveryItem(SettleRecoveryItem { subject, action }));
         assert_eq!(dropped(&script.ledger).len(), open);

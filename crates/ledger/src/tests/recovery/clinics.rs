@@ -5,9 +5,9 @@ use super::bookings::restore_with;
 use super::changes::{KEEP, UNDO_CLOSURES, apply, dropped, edits, restored, restored_after};
 use crate::Operation;
 use crate::model::{
-    AbsenceImport, AbsenceImports, AddedField, AgendaShape, Closure, CommitmentId, Day,
-    DroppedEntry, Holiday, Holidays, Institution, InstitutionCode, Moment, PlannedSlot,
-    Practitioners, Prehashed, Schedule, Text,
+    AbsenceImport, AbsenceImports, AgendaShape, Closure, CommitmentId, Day, DroppedEntry, Holiday,
+    Holidays, Institution, InstitutionCode, Moment, PlannedSlot, Practitioners, Prehashed,
+    Schedule, Text,
 };
 use crate::operations::{PutInstitution, PutSchedule};
 use crate::tests::check;
@@ -28,7 +28,6 @@ fn hour(number: u64) -> Moment {
 
 fn second_day(practitioner: Option<u32>) -> Closure {
     let day = Day::from_moment(hour(34));
-    let practitioner = AddedField(practitioner);
     Closure { first: day, last: day, from_minute: 0, until_minute: 0, practitioner }
 }
 
@@ -52,8 +51,8 @@ fn publish(script: &mut Script, schedule: Schedule, absent: &[u32]) {
         service,
         timetable: Arc::new(timetable),
         shapes: shapes.collect(),
-        sessions: AddedField(None),
-        practitioners: AddedField(Some(Practitioners { numbers })),
+        sessions: None,
+        practitioners: Some(Practitioners { numbers }),
         allow_stranding: true,
     };
     apply(script, Operation::PutSchedule(put));
@@ -68,9 +67,9 @@ fn holiday() -> Holiday {
 fn put_holidays(script: &mut Script, days: Vec<Holiday>) -> InstitutionCode {
     let facility = script.ledger.service(script.service(CLINIC)).unwrap().facility;
     let code = script.ledger.facility(facility).unwrap().profile.institution;
-    let holidays = AddedField(Some(Arc::new(Holidays { days })));
+    let holidays = Some(Arc::new(Holidays { days }));
     let institution = Institution { holidays, ..script.ledger.state().institutions[&code].clone() };
-    let put = PutInstitution { code, institution, expected: AddedField(None) };
+    let put = PutInstitution { code, institution, expected: None };
     apply(script, Operation::PutInstitution(put));
     code
 }
@@ -84,7 +83,7 @@ fn closures_and_absences_stay_until_staff_remove_them() {
     let closed = |who| Schedule { closures: [second_day(who)].into(), ..Schedule::default() };
     let absences = [second_day(Some(7))].into();
     let import = AbsenceImport { practitioner: 7, absences, can_undo: true, replaced: Vec::new() };
-    let imports = AddedField(Some(Prehashed::new(AbsenceImports { list: [import].into() })));
+    let imports = Some(Prehashed::new(AbsenceImports { list: [import].into() }));
     let before = format!("{HOURS}\n2 d1 book 2-0 => granted 0 at 0");
 
     for (later, absent, free) in [
@@ -162,7 +161,7 @@ fn dropped_hours_are_listed_for_each_clinic() {
     let script = restored("", after, KEEP);
 
     let items = script.ledger.recovery_items(None);
-    let listed = items.iter().filter(|it| it.changes.0.is_some());
+    let listed = items.iter().filter(|it| it.changes.is_some());
     let clinics: Vec<_> = listed.map(|it| format!("{}", it.service.as_ref().unwrap())).collect();
     assert_eq!(clinics, ["card", "tele"]);
 }

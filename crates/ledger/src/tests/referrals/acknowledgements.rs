@@ -7,7 +7,7 @@ use crate::tests::script::Script;
 use alloc::format;
 
 fn acknowledgement(script: &Script) -> Option<Acknowledgement> {
-    script.ledger.referral(ReferralId(0)).unwrap().acknowledgement.0
+    script.ledger.referral(ReferralId(0)).unwrap().acknowledgement
 }
 
 /// Books a red patient at second 1, and asserts the acknowledgement's status after each command.

@@ -32,21 +32,13 @@ fn with_adult_ward(level: u8, lines: &str) -> Script {
 
 fn put_summary(script: &mut Script, case: Case, age: AgeGroup) -> Result<(), Rejection> {
     let value = Some(encrypted_value(1));
-    apply(
-        script,
-        Operation::PutSummary(PutSummary {
-            case,
-            value,
-            age: AddedField(Some(age)),
-            whole: AddedField(None),
-        }),
-    )
+    apply(script, Operation::PutSummary(PutSummary { case, value, age: Some(age), whole: None }))
 }
 
 fn put_birth_date(script: &mut Script, byte: u8, age: AgeGroup) {
     let (person, _) = script.ledger.people_from(0).next().unwrap();
     let set = vec![Detail { field: DetailField::BirthDate, value: encrypted_value(byte) }];
-    let age = AddedField(Some(age));
+    let age = Some(age);
     let put = PutDetails { person, set, clear: vec![], add_only: vec![], age };
     apply(script, Operation::PutDetails(put)).unwrap();
 }

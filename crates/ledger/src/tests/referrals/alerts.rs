@@ -1,8 +1,6 @@
 //! Wards that lose their beds, and referrals that staff redirect.
 
-use crate::model::{
-    AddedField, BedAlert, BedCount, CommitmentId, Moment, ReferralId, Stage, Ward, WardReport,
-};
+use crate::model::{BedAlert, BedCount, CommitmentId, Moment, ReferralId, Stage, Ward, WardReport};
 use crate::tests::check;
 use crate::tests::script::Script;
 use alloc::format;
@@ -49,7 +47,7 @@ fn full_ward_is_not_out_of_service() {
             available: 0,
             accounted_through: 0,
             exceptions: [].into(),
-            reported_through: AddedField(None),
+            reported_through: None,
         });
         let ward = Ward { report, last_heard: Moment::from_seconds(1), ..Ward::default() };
         assert_eq!(ward.is_out_of_service(), expected, "{beds:?}");

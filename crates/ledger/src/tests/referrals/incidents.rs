@@ -44,7 +44,7 @@ fn colleagues_add_only_new_people_for_one_day() {
         86401 d1 incident 0 14 => IncidentLimit"
     ));
     let referrals = script.ledger.incident_referrals(IncidentId(0));
-    assert!(referrals.map(|(_, it)| it.member.0.as_ref().unwrap().number).eq(1..=3));
+    assert!(referrals.map(|(_, it)| it.member.as_ref().unwrap().number).eq(1..=3));
 }
 
 #[test]

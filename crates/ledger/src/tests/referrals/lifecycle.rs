@@ -1,9 +1,8 @@
 //! The lifecycle of a referral, from the request to the return, and all early exits.
 
 use crate::model::{
-    AddedField, Author, CloseReason, CommitmentId, Ending, FeatureLevel, Level, Moment, Need,
-    NeedKind, OfferKind, Position, ReferralId, Role, ServiceId, Sex, Specialty, Stage, Status,
-    Triage,
+    Author, CloseReason, CommitmentId, Ending, FeatureLevel, Level, Moment, Need, NeedKind,
+    OfferKind, Position, ReferralId, Role, ServiceId, Sex, Specialty, Stage, Status, Triage,
 };
 use crate::operations::{InitialOffering, RequestReferral};
 use crate::tests::check;
@@ -129,10 +128,10 @@ fn total_number_of_referrals_is_limited() {
             near,
             level: Level::NotApplicable,
             sex: Sex::Any,
-            capabilities: AddedField(None),
-            pathway: AddedField(None),
-            onset: AddedField(None),
-            traits: AddedField(None),
+            capabilities: None,
+            pathway: None,
+            onset: None,
+            traits: None,
         };
         let operation = RequestReferral {
             origin: None,
@@ -140,10 +139,10 @@ fn total_number_of_referrals_is_limited() {
             need,
             triage: None,
             suggested: None,
-            known_at: AddedField(None),
+            known_at: None,
             initial_offering: InitialOffering::default(),
-            summary: AddedField(None),
-            allow_conflict: AddedField(None),
+            summary: None,
+            allow_conflict: None,
         };
         let author = Some(Author { principal: 1, role: Role::Desk });
         let command = Command {

@@ -402,7 +402,7 @@ fn every_invitation_names_its_legal_basis() {
             _ => None,
         });
         let short = |basis: Option<Basis>| basis.map(|basis| (basis.kind, basis.reference));
-        assert_eq!(stored.map(|offer| short(offer.basis.0)).collect::<Vec<_>>(), expected);
+        assert_eq!(stored.map(|offer| short(offer.basis)).collect::<Vec<_>>(), expected);
         assert_eq!(journalled.map(short).collect::<Vec<_>>(), expected);
     }
     let denials = script.events.iter().filter_map(|event| match event.kind {

@@ -56,7 +56,7 @@ fn journal_records_an_arrival_without_the_required_capability() {
             "
         ));
         let recorded = script.events.iter().find_map(|event| match event.kind {
-            EventKind::Arrived { lacks_capability, .. } => Some(lacks_capability.0),
+            EventKind::Arrived { lacks_capability, .. } => Some(lacks_capability),
             _ => None,
         });
         assert_eq!(recorded, Some(expected), "level {level}{need}");

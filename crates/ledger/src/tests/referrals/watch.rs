@@ -3,7 +3,7 @@
 use super::alerts::{BOOKED, DEPARTS, assert_referral};
 use crate::model::BedAlert::{LacksCapability, OutsideHours, PastTimeLimit, Suspended, Unsuitable};
 use crate::model::{
-    AddedField, Capability, CapabilityHours, CapabilitySet, CommitmentId, DeclaredCapability,
+    Capability, CapabilityHours, CapabilitySet, CommitmentId, DeclaredCapability,
     FacilityCapabilities, ReferralId, Stage, Treatment, TreatmentTier,
 };
 use crate::tests::check;
@@ -30,7 +30,7 @@ fn import(script: &mut Script, second: u32, declared: Option<DeclaredCapability>
     apply_edited(script, &format!("{second} o1 facility OCIMB000011"), |operation| {
         let Operation::PutFacility(put) = operation else { unreachable!() };
         let all = FacilityCapabilities { declared: Vec::from_iter(declared), offsets: Vec::new() };
-        put.profile.capabilities.0 = Some(Arc::new(all));
+        put.profile.capabilities = Some(Arc::new(all));
     });
 }
 
@@ -48,9 +48,9 @@ fn booked(level: u8, declared: Option<DeclaredCapability>, limit: Option<u32>) -
             tier: TreatmentTier::Primary,
             capabilities: CapabilitySet::default(),
             limit_seconds,
-            door_seconds: AddedField(None),
+            door_seconds: None,
         });
-        Arc::make_mut(&mut offers.offering.decision).treatment.0 = treatment;
+        Arc::make_mut(&mut offers.offering.decision).treatment = treatment;
     });
     assert_referral(&script, 0, Stage::Accepted, None);
     script

@@ -22,7 +22,7 @@ fn patient_confirms_attendance_unless_slot_is_blocked() {
         ",
     );
     let extras = script.ledger.commitment(CommitmentId(0)).unwrap().extras();
-    assert_eq!(extras.attendance_confirmed_at.0, Some(Moment::from_seconds(START_SECONDS + 3)));
+    assert_eq!(extras.attendance_confirmed_at, Some(Moment::from_seconds(START_SECONDS + 3)));
 }
 
 #[test]

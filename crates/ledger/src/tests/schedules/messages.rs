@@ -5,8 +5,8 @@ use crate::limits::{
     CODE_GUESSES_MAX, CODE_PERIOD_SECONDS, CODE_VALID_SECONDS, CODES_PER_PERIOD_MAX,
 };
 use crate::model::{
-    AddedField, Author, CommitmentId, Ending, Medium, Moment, PatientMessage, PersonId, ReplyKey,
-    ReplySource, Role, Status, Topic,
+    Author, CommitmentId, Ending, Medium, Moment, PatientMessage, PersonId, ReplyKey, ReplySource,
+    Role, Status, Topic,
 };
 use crate::operations::{
     AnswerLink, EnterCode, IssueCode, QueueMessage, RecordCall, RecordDelivery, RecordReceipt,
@@ -56,7 +56,7 @@ fn late_proposals_of_an_old_leader_change_nothing() {
             facts_hash: 1,
             lead_hours: 0,
             media: 3,
-            links_revoked: AddedField(None),
+            links_revoked: None,
         };
         Operation::QueueMessage(QueueMessage { commitment: BOOKING, message })
     };
@@ -106,7 +106,7 @@ fn receipts_may_be_early_late_or_repeated() {
             facts_hash: 1,
             lead_hours: 0,
             media: 2,
-            links_revoked: AddedField(None),
+            links_revoked: None,
         };
         let queue = QueueMessage { commitment: BOOKING, message };
         apply_anonymously(&mut script, 2, Operation::QueueMessage(queue));
@@ -115,7 +115,7 @@ fn receipts_may_be_early_late_or_repeated() {
             apply_anonymously(&mut script, 2, Operation::RecordReceipt(receipt));
         }
         let delivery = script.ledger.commitment(BOOKING).unwrap().delivery().unwrap();
-        let actual = (delivery.pending, delivery.accepted, delivery.receipts.0.unwrap().delivered);
+        let actual = (delivery.pending, delivery.accepted, delivery.receipts.unwrap().delivered);
         assert_eq!(actual, expected, "after {receipts:?}");
     }
 }
@@ -125,11 +125,8 @@ fn opt_out_survives_a_restore_to_an_earlier_time() {
     let (mut earlier, _) = script_at_level(10);
     let (mut script, _) = script_at_level(10);
     let phone = crate::model::Encrypted::new(&[1, 7]).unwrap();
-    let opt_out = crate::operations::PutOptOut {
-        remove: [].into(),
-        add: Some(phone.clone()),
-        reply: AddedField(None),
-    };
+    let opt_out =
+        crate::operations::PutOptOut { remove: [].into(), add: Some(phone.clone()), reply: None };
     script.events.clear();
     for _ in 0..2 {
         apply_anonymously(&mut script, 2, Operation::PutOptOut(opt_out.clone()));
@@ -142,19 +139,14 @@ fn opt_out_survives_a_restore_to_an_earlier_time() {
 #[test]
 fn reply_via_message_link_is_journalled_once_before_its_effects() {
     let (mut script, person) = script_with_booking();
-    let answered = EventKind::Schedule(ScheduleEvent::LinkAnswered {
-        commitment: BOOKING,
-        reply: AddedField(None),
-    });
+    let answered =
+        EventKind::Schedule(ScheduleEvent::LinkAnswered { commitment: BOOKING, reply: None });
     for (confirms, event_count) in [(true, 2), (true, 0), (false, 2)] {
-        let operation = Operation::AnswerLink(AnswerLink {
-            commitment: BOOKING,
-            confirms,
-            reply: AddedField(None),
-        });
+        let operation =
+            Operation::AnswerLink(AnswerLink { commitment: BOOKING, confirms, reply: None });
         let mut command = Command::without_request_id(operation);
         command.author = Some(Author { principal: 0, role: Role::Citizen });
-        command.caller.person.0 = Some(person);
+        command.caller.person = Some(person);
         script.events.clear();
         assert!(matches!(apply(&mut script, 2, command), Outcome::Done(_)));
         assert_eq!(script.events.len(), event_count);
@@ -256,7 +248,7 @@ fn answer_as_patient(script: &mut Script, seconds: u64, answer: AnswerLink) {
     let person = script.ledger.commitment(answer.commitment).unwrap().person;
     let mut command = Command::without_request_id(Operation::AnswerLink(answer));
     command.author = Some(Author { principal: 0, role: Role::Citizen });
-    command.caller.person.0 = person;
+    command.caller.person = person;
     assert!(matches!(apply(script, seconds, command), Outcome::Done(_)));
 }
 
@@ -275,7 +267,7 @@ fn answer_cancels_one_long_visit_and_the_other_can_move() {
             1 d1 book 1-0 + 1-4 + 1-1 + 1-5 person=1 => granted 0 at 0,0,0,0
             "
         ));
-        let answer = AnswerLink { commitment: BOOKING, confirms: false, reply: AddedField(None) };
+        let answer = AnswerLink { commitment: BOOKING, confirms: false, reply: None };
         answer_as_patient(&mut script, 2, answer);
 
         let booked = [0, 1, 2, 3].map(|id| is_booked(&script, id));
@@ -288,9 +280,9 @@ fn answer_cancels_one_long_visit_and_the_other_can_move() {
     }
 }
 
-fn text(id: u64, written: Option<u64>) -> AddedField<ReplySource> {
+fn text(id: u64, written: Option<u64>) -> Option<ReplySource> {
     let written = written.map(|seconds| Moment::from_seconds(START_SECONDS + seconds));
-    AddedField(Some(ReplySource { key: ReplyKey { subject: 0, id }, written }))
+    Some(ReplySource { key: ReplyKey { subject: 0, id }, written })
 }
 
 #[test]
@@ -340,7 +332,7 @@ fn cancellation_counts_only_if_written_after_the_confirmation() {
         (text(1, Some(5)), 4, true),
         (text(1, Some(5)), 6, false),
         (text(1, Some(9_999)), 11, false),
-        (AddedField(None), 9, true),
+        (None, 9, true),
     ] {
         let (mut script, _) = script_at_level(11);
         let answer = |confirms, reply| AnswerLink { commitment: BOOKING, confirms, reply };

@@ -77,7 +77,7 @@ fn entry(script: &Script, id: u64, kind: Kind, seconds: u64, booking: u64) -> Re
 }
 
 fn walk_in(script: &Script, id: u64, person: &str) -> RecordOfflineEntry {
-    let person = script.parse_line(&format!("0 f3 cancel 0 named={person}")).1.caller.person.0;
+    let person = script.parse_line(&format!("0 f3 cancel 0 named={person}")).1.caller.person;
     let slots = [script.place("1-0")].into();
     RecordOfflineEntry { person, slots, ..entry(script, id, Kind::WalkIn, 1100, 0) }
 }

@@ -101,7 +101,7 @@ fn accepted_offer_replaces_the_later_booking() {
     );
     let [old, new] = [0, 1].map(|id| script.ledger.commitment(CommitmentId(id)).unwrap());
     assert_eq!(old.status, Status::Ended(Ending::Transferred));
-    assert_eq!(old.extras().successor.0, Some(CommitmentId(1)));
+    assert_eq!(old.extras().successor, Some(CommitmentId(1)));
     assert_eq!(new.extras().transferred_from, Some(CommitmentId(0)));
 }
 
@@ -195,7 +195,7 @@ fn clinic_work_is_due_at_once_while_a_patient_waits() {
     let due_after = |table: &str| {
         let script = check(&format!("1 f3 hours CARD 10 11 => ok\n{table}"));
         let id = script.service("OCIMB000023/card");
-        let timetable = script.ledger.service(id).and_then(|service| service.timetable.0.clone());
+        let timetable = script.ledger.service(id).and_then(|service| service.timetable.clone());
         let listed: Vec<_> = script.ledger.clinic_work_from(ServiceId(0)).collect();
         assert!(listed.iter().all(|(listed, _)| *listed == id), "{listed:?}");
         (listed.first().map(|(_, due)| *due), timetable.map(|timetable| timetable.horizon.next))
@@ -219,7 +219,7 @@ fn journal_records_that_a_waiting_patient_has_a_visit() {
             "
         ));
         let recorded = script.events.iter().find_map(|event| match event.kind {
-            EventKind::Schedule(ScheduleEvent::Waiting { has_visit, .. }) => Some(has_visit.0),
+            EventKind::Schedule(ScheduleEvent::Waiting { has_visit, .. }) => Some(has_visit),
             _ => None,
         });
         assert_eq!(recorded, Some(expected), "person {person} at level {level}");

@@ -106,7 +106,7 @@ fn identical_weeks_share_quotas_and_changes_affect_only_new_weeks() {
     let desk = Some(Quota::Desk);
     let quotas: Vec<_> = agenda.slot_range().map(|index| agenda.quota(index)).collect();
     assert_eq!(quotas, [ticket, None, ticket, None, ticket, None, desk, desk]);
-    assert_eq!(agenda.sessions.0.as_ref().map(|all| all.list.len()), Some(2));
+    assert_eq!(agenda.sessions.as_ref().map(|all| all.list.len()), Some(2));
 }
 
 #[test]

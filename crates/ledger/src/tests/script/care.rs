@@ -59,7 +59,7 @@ pub fn operation(script: &Script, words: &[&str], options: &Options<'_>) -> Opti
             person,
             study: Some(script.place(words[1])),
             visit: script.place(words.get(2).unwrap_or(&words[1])),
-            without_visit: AddedField((words.len() == 2).then_some(true)),
+            without_visit: (words.len() == 2).then_some(true),
             result_seconds: u32::try_from(option("result").unwrap_or(3_600)).unwrap(),
             replaces: option("replaces").map(StudyId),
             order: Default::default(),
@@ -91,7 +91,7 @@ fn document_operation(script: &Script, words: &[&str]) -> Option<Operation> {
             document,
             person,
             reader: facility(),
-            has_store: AddedField(None),
+            has_store: None,
         }),
         "send-document" => Operation::SendDocument(SendDocument {
             request,

@@ -111,20 +111,19 @@ fn service_operation(
         days.flat_map(|day| AgendaShape::from_planned_slots(day.iter().copied()))
             .collect::<Vec<_>>()
     };
-    let existing =
-        script.ledger.service(service).and_then(|existing| existing.timetable.0.as_ref());
+    let existing = script.ledger.service(service).and_then(|existing| existing.timetable.as_ref());
     let version = Revision(option("version", existing.map_or(0, |existing| existing.version.0)));
     let until = hour(option("until", 24));
     let next = hour(option("next", 1));
     let horizon = Horizon { until, next, ..Horizon::default() };
     let schedule = Schedule { horizon_days: option("horizon", 0) as u16, ..Schedule::default() };
     let rows = shapes();
-    let sessions = AddedField(options.get("quotas").map(|digits| Sessions {
+    let sessions = options.get("quotas").map(|digits| Sessions {
         list: sessions(&rows, digits, staff.first().copied()).into(),
         overbooking: option("overbook", 0) as u8,
-    }));
+    });
     let numbers = staff.iter().flat_map(|item| rows.iter().map(|_| *item)).collect();
-    let practitioners = AddedField((!staff.is_empty()).then_some(Practitioners { numbers }));
+    let practitioners = (!staff.is_empty()).then_some(Practitioners { numbers });
     let shapes = rows.repeat(staff.len().max(1));
     Some(match words[0] {
         "hours" => Operation::PutSchedule(PutSchedule {
@@ -148,11 +147,9 @@ fn service_operation(
             person: person?,
             earliest: starts.min().unwrap_or(Moment::ZERO),
             latest: until,
-            hours: AddedField(
-                options
-                    .contains_key("days")
-                    .then(|| waiting_hours(option("days", 0) as u8, option("after", 0) as u16)),
-            ),
+            hours: options
+                .contains_key("days")
+                .then(|| waiting_hours(option("days", 0) as u8, option("after", 0) as u16)),
         }),
         "leave-list" => Operation::LeaveWaiting(LeaveWaiting { service, person: person? }),
         "series" => Operation::BookSeries(BookSeries {
@@ -160,12 +157,12 @@ fn service_operation(
             person,
             starts: starts.collect(),
             best_effort: options.contains_key("some"),
-            options: AddedField(options.contains_key("later").then(|| SeriesOptions {
+            options: options.contains_key("later").then(|| SeriesOptions {
                 book_later: true,
                 silent: options.contains_key("silent"),
                 reject_second_visit: options.contains_key("only-visit"),
-            })),
-            practitioner: AddedField(staff.first().copied()),
+            }),
+            practitioner: staff.first().copied(),
         }),
         _ => return None,
     })
@@ -182,8 +179,8 @@ fn sessions(rows: &[AgendaShape], digits: &str, practitioner: Option<u32>) -> Ve
         until: of.end(),
         step_seconds: of.step_seconds,
         quotas: Quotas { walk_in, desk, app, first_visit, follow_up },
-        weekly: AddedField(None),
-        practitioner: AddedField(practitioner),
+        weekly: None,
+        practitioner,
     };
     rows.iter().map(session).collect()
 }

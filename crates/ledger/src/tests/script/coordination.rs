@@ -33,7 +33,7 @@ pub fn operation(script: &Script, words: &[&str], options: &Options<'_>) -> Opti
                 phones: words[2..].iter().map(|text| phone(script, text)).collect(),
                 ..OnCall::default()
             },
-            expected: AddedField(None),
+            expected: None,
         }),
         "case-call" => Operation::RecordCaseCall(RecordCaseCall {
             referral: referral(),

@@ -114,13 +114,13 @@ impl Script {
                 .map_or(Moment::ZERO, |by| Moment::from_seconds(START_SECONDS + number(by))),
             author,
             caller: CallerContext {
-                facility: AddedField(options.get("office").map(|office| self.facility(office))),
-                person: AddedField(options.get("named").map(|named| people::person(named))),
-                representative: AddedField(options.get("agent").map(|text| people::person(text))),
-                session: AddedField(options.get("clerk").map(|text| CitizenSession::AtCounter {
+                facility: options.get("office").map(|office| self.facility(office)),
+                person: options.get("named").map(|named| people::person(named)),
+                representative: options.get("agent").map(|text| people::person(text)),
+                session: options.get("clerk").map(|text| CitizenSession::AtCounter {
                     clerk: Author { principal: number(text), role: Role::Desk },
                     facility: None,
-                })),
+                }),
             },
             policy: None,
             operation,
@@ -189,7 +189,7 @@ impl Script {
             "institution" => Operation::PutInstitution(PutInstitution {
                 code: InstitutionCode::parse(words[1]).unwrap(),
                 institution: Institution::with_name(Text::new(words[1]).unwrap()),
-                expected: AddedField(None),
+                expected: None,
             }),
             "facility" => Operation::PutFacility(facility(words, options)),
             "close-facility" => {
@@ -230,8 +230,8 @@ impl Script {
                     .get("except")
                     .map(|list| list.split(',').map(number).collect())
                     .unwrap_or_default(),
-                counted: AddedField(counted),
-                board: AddedField(options.get("board").map(|count| board(number(count)))),
+                counted,
+                board: options.get("board").map(|count| board(number(count))),
             }),
             "count" | "as-before" => Operation::CountBeds(CountBeds {
                 service: self.service(words[1]),
@@ -280,11 +280,11 @@ impl Script {
                 person: options.get("person").map(|text| people::person(text)),
                 triage: options.get("triage").map(|text| people::triage(text)),
                 request_consent: options.contains_key("ask"),
-                allow_conflict: AddedField(options.contains_key("another").then_some(true)),
+                allow_conflict: options.contains_key("another").then_some(true),
                 overcapacity: options.get("over").map(|reason| Text::new(reason).unwrap()),
-                agreed: AddedField(time("agreed")),
+                agreed: time("agreed"),
                 visit: visit_options(options, time("promised")),
-                summary: AddedField(None),
+                summary: None,
             }),
             "confirm" => {
                 Operation::Confirm(Confirm { commitment: commitment(), fencing: fencing() })
@@ -302,20 +302,17 @@ impl Script {
             "cancel-imported" => {
                 Operation::CancelImported(CancelImported { commitment: commitment() })
             }
-            "arrive" => {
-                Operation::Arrive(Arrive { commitment: commitment(), time: AddedField(time("at")) })
+            "arrive" => Operation::Arrive(Arrive { commitment: commitment(), time: time("at") }),
+            "discharge" => {
+                Operation::Discharge(Discharge { commitment: commitment(), time: time("at") })
             }
-            "discharge" => Operation::Discharge(Discharge {
-                commitment: commitment(),
-                time: AddedField(time("at")),
-            }),
             "fulfil" => Operation::Fulfil(Fulfil { commitment: commitment() }),
             "noshow" => Operation::NoShow(NoShow { commitment: commitment() }),
             "transfer" => Operation::Transfer(Transfer {
                 commitment: commitment(),
                 candidates: self.item(&words[2..].join(" ")).candidates.into_vec(),
                 arrival_seconds: small("arrival", 0),
-                routes: AddedField(None),
+                routes: None,
                 options: move_options(options),
             }),
             "exchange" => Operation::Exchange(Exchange {
@@ -498,7 +495,7 @@ fn board(count: u64) -> Prehashed<Board> {
 fn visit_options(
     options: &BTreeMap<&str, &str>,
     promised: Option<Moment>,
-) -> AddedField<Arc<VisitOptions>> {
+) -> Option<Arc<VisitOptions>> {
     let flags = VisitFlags {
         silent: options.contains_key("silent"),
         walk_in: options.contains_key("walk-in"),
@@ -510,13 +507,13 @@ fn visit_options(
         overbook: flags.walk_in || options.contains_key("overbook"),
         reject_second_visit: options.contains_key("only-visit"),
     };
-    AddedField((visit != VisitOptions::default()).then(|| Arc::new(visit)))
+    (visit != VisitOptions::default()).then(|| Arc::new(visit))
 }
 
-fn move_options(options: &BTreeMap<&str, &str>) -> AddedField<MoveOptions> {
+fn move_options(options: &BTreeMap<&str, &str>) -> Option<MoveOptions> {
     let parsed = MoveOptions {
         overbook: options.contains_key("overbook"),
         keep_arrival: options.contains_key("keep-arrival"),
     };
-    AddedField((parsed != MoveOptions::default()).then_some(parsed))
+    (parsed != MoveOptions::default()).then_some(parsed)
 }

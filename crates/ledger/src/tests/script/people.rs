@@ -18,12 +18,12 @@ pub type Options<'a> = BTreeMap<&'a str, &'a str>;
 pub fn operation(words: &[&str], options: &Options<'_>) -> Option<Operation> {
     let numbered = || number(words[1]);
     let (channel, witness) = channel(options);
-    let evidence = AddedField(options.get("evidence").map(|text| match *text {
+    let evidence = options.get("evidence").map(|text| match *text {
         "account" => Evidence::Account,
         "credential" => Evidence::Credential,
         "statement" => Evidence::StaffStatement,
         other => panic!("unknown evidence: {other}"),
-    }));
+    });
     Some(match words[0] {
         "countersign-consent" => {
             Operation::CountersignConsent(CountersignConsent { consent: ConsentId(numbered()) })
@@ -51,7 +51,7 @@ pub fn operation(words: &[&str], options: &Options<'_>) -> Option<Operation> {
         "link" => Operation::LinkPerson(LinkPerson {
             person: person(words[1]),
             link: link(words[2]),
-            grants_sign_in: AddedField(words.contains(&"curp").then_some(true)),
+            grants_sign_in: words.contains(&"curp").then_some(true),
         }),
         "unlink" => Operation::UnlinkPerson(UnlinkPerson {
             person: person(words[1]),
@@ -73,7 +73,7 @@ pub fn operation(words: &[&str], options: &Options<'_>) -> Option<Operation> {
                 _ => RepresentationKind::Helper,
             },
             until: day(words[4]),
-            witnesses: AddedField(None),
+            witnesses: None,
         }),
         "dismiss" => Operation::EndRepresentation(EndRepresentation {
             representative: person(words[1]),
@@ -87,7 +87,7 @@ pub fn operation(words: &[&str], options: &Options<'_>) -> Option<Operation> {
             }]),
             clear: Vec::new(),
             add_only: Vec::new(),
-            age: AddedField(None),
+            age: None,
         }),
         "erase" => Operation::ErasePerson(ErasePerson { person: person(words[1]) }),
         "feed" => Operation::FeedAffiliations(FeedAffiliations {
@@ -158,7 +158,7 @@ pub fn operation(words: &[&str], options: &Options<'_>) -> Option<Operation> {
             commitment: CommitmentId(numbered()),
             hash: [7; 32],
             sealed: Sealed::new(options.get("sealed").unwrap_or(&"sealed").as_bytes()).unwrap(),
-            sealed_to: AddedField(options.get("to").map(|key| fingerprint(key))),
+            sealed_to: options.get("to").map(|key| fingerprint(key)),
         }),
         "key" => Operation::PublishEnvelopeKey(PublishEnvelopeKey {
             facility: FacilityId(u32::try_from(numbered()).unwrap()),
@@ -346,17 +346,17 @@ fn policy(words: &[&str], options: &Options<'_>) -> Policy {
             ..Routing::standard()
         },
         journal_days: JournalDays(u16::try_from(small("journal", 0)).unwrap()),
-        capabilities: AddedField(None),
-        pathways: AddedField(None),
-        enforce_jobs: AddedField(options.get("jobs").map(|value| value.parse().unwrap())),
-        ended_consent_days: AddedField(options.get("ended").map(|days| days.parse().unwrap())),
-        overdue_seconds: AddedField(options.contains_key("overdue").then(|| small("overdue", 0))),
-        evidence: AddedField(options.get("statement").map(|text| EvidenceRules {
+        capabilities: None,
+        pathways: None,
+        enforce_jobs: options.get("jobs").map(|value| value.parse().unwrap()),
+        ended_consent_days: options.get("ended").map(|days| days.parse().unwrap()),
+        overdue_seconds: options.contains_key("overdue").then(|| small("overdue", 0)),
+        evidence: options.get("statement").map(|text| EvidenceRules {
             staff_statement: purposes(text),
             countersigned: purposes(options["countersigned"]),
-        })),
-        feeders: AddedField(None),
-        details_days: AddedField(options.get("details").map(|days| days.parse().unwrap())),
+        }),
+        feeders: None,
+        details_days: options.get("details").map(|days| days.parse().unwrap()),
         referral: Arc::new(referrals::times(options)),
     }
 }

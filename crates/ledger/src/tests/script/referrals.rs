@@ -30,10 +30,10 @@ pub fn operation(script: &Script, words: &[&str], options: &Options<'_>) -> Opti
             need: need(words[1], options),
             triage: level("triage"),
             suggested,
-            known_at: AddedField(options.get("known").map(|text| script.facility(text))),
+            known_at: options.get("known").map(|text| script.facility(text)),
             initial_offering: initial_offering(),
-            summary: AddedField(None),
-            allow_conflict: AddedField(options.contains_key("another").then_some(true)),
+            summary: None,
+            allow_conflict: options.contains_key("another").then_some(true),
         }),
         "triage" => Operation::TriageReferral(TriageReferral {
             referral: id(),
@@ -80,15 +80,15 @@ pub fn operation(script: &Script, words: &[&str], options: &Options<'_>) -> Opti
             referral: id(),
             pathway: None,
             onset: Some(moment(words[2])),
-            decline: AddedField(None),
+            decline: None,
         }),
         "note" => note(script, words),
         "incident" => incident(script, words, options),
         "identify" => Operation::IdentifyPatient(IdentifyPatient {
             referral: id(),
             identity: PatientIdentity::Known(person(words[2])),
-            register_as: AddedField(None),
-            age: AddedField(None),
+            register_as: None,
+            age: None,
         }),
         "unidentify" => Operation::UndoIdentification(UndoIdentification { referral: id() }),
         "alive" => Operation::UndoReferralDeath(UndoReferralDeath {
@@ -150,18 +150,18 @@ fn intake_operation(script: &Script, words: &[&str], options: &Options<'_>) -> O
             intake: Intake {
                 sex: if options.contains_key("female") { Sex::Female } else { Sex::Any },
                 reserved: u16::try_from(count("reserved")).unwrap(),
-                order_required: AddedField(words.iter().find_map(|word| match *word {
+                order_required: words.iter().find_map(|word| match *word {
                     "ordered" => Some(true),
                     "unordered" => Some(false),
                     _ => None,
-                })),
+                }),
                 accepts: if words.contains(&"automatic") {
                     Acceptance::Automatic
                 } else {
                     Acceptance::Manual
                 },
             },
-            expected: AddedField(None),
+            expected: None,
         }),
         "suspend" => Operation::Suspend(Suspend {
             facility: script.facility(words[1]),
@@ -201,10 +201,10 @@ fn offering(mode: &str, script: &Script, places: &[&str], options: &Options<'_>)
         widened: options.contains_key("widened"),
         overcapacity: options.get("over").map(|reason| Text::new(reason).unwrap()),
         decision: Arc::new(decision(usize::try_from(count("rows")).unwrap())),
-        rerank_within: AddedField(None),
-        deadlines: AddedField(options.get("due").map(|text| {
+        rerank_within: None,
+        deadlines: options.get("due").map(|text| {
             Arc::new(AnswerDeadlines { by_candidate: text.split('/').map(moment).collect() })
-        })),
+        }),
     }
 }
 
@@ -228,10 +228,10 @@ fn need(text: &str, options: &Options<'_>) -> Need {
         near: (!options.contains_key("nowhere")).then_some(near),
         level: Level::NotApplicable,
         sex: if options.contains_key("female") { Sex::Female } else { Sex::Any },
-        capabilities: AddedField(options.get("requires").and_then(required)),
-        pathway: AddedField(options.contains_key("stroke").then_some(Pathway::Stroke)),
-        onset: AddedField(None),
-        traits: AddedField(None),
+        capabilities: options.get("requires").and_then(required),
+        pathway: options.contains_key("stroke").then_some(Pathway::Stroke),
+        onset: None,
+        traits: None,
     }
 }
 
@@ -242,8 +242,8 @@ pub fn decision(rows: usize) -> Decision {
         service: ServiceId(u32::try_from(at).unwrap()),
         metres: 12_000,
         travel_seconds: 900,
-        travel_measured: AddedField(None),
-        offline_seconds: AddedField(None),
+        travel_measured: None,
+        offline_seconds: None,
         wait_seconds: 0,
         load_permille: 500,
         report_age_seconds: 60,
@@ -260,9 +260,9 @@ pub fn decision(rows: usize) -> Decision {
         policy: None,
         rows: (0..rows).map(row).collect(),
         excluded: Vec::from([Excluded { reason: 2, count: 37 }, Excluded { reason: 5, count: 12 }]),
-        radius_seconds: AddedField(None),
-        treatment: AddedField(None),
-        excluded_wards: AddedField(None),
+        radius_seconds: None,
+        treatment: None,
+        excluded_wards: None,
     }
 }
 
@@ -294,21 +294,21 @@ pub fn times(options: &Options<'_>) -> ReferralTimes {
         triage_seconds: small("triages", defaults.triage_seconds),
         return_seconds: small("returns", defaults.return_seconds),
         expire_seconds: small("expires", defaults.expire_seconds),
-        routine_working_days: AddedField(options.get("routine").map(|days| days.parse().unwrap())),
-        search_radius: AddedField(options.get("reach").map(|text| {
+        routine_working_days: options.get("routine").map(|days| days.parse().unwrap()),
+        search_radius: options.get("reach").map(|text| {
             let growth = u8::try_from(small("growth", 2)).unwrap();
             let radius = levels("reach", defaults.within);
             assert!(text.contains('/'), "`reach` needs one radius per triage level");
             SearchRadius { radius, widen_after: levels("stay", ByTriage([0; 5])), growth }
-        })),
-        overcapacity: AddedField(options.get("beyond").map(|reason| {
+        }),
+        overcapacity: options.get("beyond").map(|reason| {
             let reason = Text::new(reason).unwrap();
             Overcapacity {
                 extra_travel_seconds: small("past", 3_600),
                 beds: small("beds", 1),
                 reason,
             }
-        })),
+        }),
     }
 }
 
@@ -337,7 +337,7 @@ fn incident(script: &Script, words: &[&str], options: &Options<'_>) -> Operation
         need,
         triage: Triage::Green,
         initial_offering: InitialOffering::default(),
-        deceased: AddedField(options.get("dead").map(|dead| dead == text)),
+        deceased: options.get("dead").map(|dead| dead == text),
     });
     Operation::AddIncidentPatients(AddIncidentPatients { target, patients: patients.collect() })
 }

@@ -5,8 +5,8 @@
 use super::{restored, written};
 use crate::fixture::SyntheticCountry;
 use ledger::model::{
-    Actions, AddedField, Author, BasisKind, Channel, Cohort, CommitmentId, ConsentId, Coverage,
-    Day, Disposition, Institution, InstitutionCode, JournalDays, Link, Moment, OrderId, PersonId,
+    Actions, Author, BasisKind, Channel, Cohort, CommitmentId, ConsentId, Coverage, Day,
+    Disposition, Institution, InstitutionCode, JournalDays, Link, Moment, OrderId, PersonId,
     PersonStatus, Place, Policy, Purposes, ReferralTimes, Role, Roles, Routing, Rule, Scope,
     Sealed, ServiceId, Text, Triage,
 };
@@ -41,7 +41,7 @@ fn country() -> SyntheticCountry {
             scope,
             channel,
             witness,
-            evidence: AddedField(None),
+            evidence: None,
         })
     };
     let hold = |n, terms, triage, request_consent| {
@@ -52,11 +52,11 @@ fn country() -> SyntheticCountry {
             person: Some(person(n)),
             triage,
             request_consent,
-            allow_conflict: AddedField(None),
+            allow_conflict: None,
             overcapacity: None,
-            agreed: AddedField(None),
-            visit: AddedField(None),
-            summary: AddedField(None),
+            agreed: None,
+            visit: None,
+            summary: None,
         })
     };
     let change =
@@ -75,7 +75,7 @@ fn country() -> SyntheticCountry {
             Operation::PutInstitution(PutInstitution {
                 code: code("IMS"),
                 institution,
-                expected: AddedField(None),
+                expected: None,
             }),
         ),
         (operator, Operation::PutPolicy(PutPolicy { replaces: None, policy: policy() })),
@@ -109,7 +109,7 @@ fn country() -> SyntheticCountry {
                 commitment: CommitmentId(4),
                 hash: [9; 32],
                 sealed: Sealed::new(&[1, 2, 3]).expect("within the length limit"),
-                sealed_to: AddedField(None),
+                sealed_to: None,
             }),
         ),
         (
@@ -138,7 +138,7 @@ fn details_are_restored_and_need_their_key() {
 
     let mut country = country();
     let replaces = country.ledger.policy().map(|(version, _)| version);
-    let policy = Policy { details_days: AddedField(Some(90)), ..policy() };
+    let policy = Policy { details_days: Some(90), ..policy() };
     let value = Encrypted::new(&[7, 1, 2]).expect("within the length limit");
     let set = vec![Detail { field: DetailField::Phone, value: value.clone() }];
     let case = Case::OfCommitment { commitment: CommitmentId(4) };
@@ -147,18 +147,12 @@ fn details_are_restored_and_need_their_key() {
     for operation in [
         Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }),
         Operation::PutPolicy(PutPolicy { replaces, policy }),
-        Operation::PutDetails(PutDetails {
-            person: person(1),
-            set,
-            clear,
-            add_only,
-            age: AddedField(None),
-        }),
+        Operation::PutDetails(PutDetails { person: person(1), set, clear, add_only, age: None }),
         Operation::PutSummary(PutSummary {
             case,
             value: Some(value),
-            age: AddedField(None),
-            whole: AddedField(Sealed::new(&[1; 900])),
+            age: None,
+            whole: Sealed::new(&[1; 900]),
         }),
     ] {
         let author = author(1, Role::Operator);
@@ -248,14 +242,14 @@ fn policy() -> Policy {
         order_roles: Roles(0b11_0000),
         credential_days: 3_652,
         journal_days: JournalDays(0),
-        capabilities: AddedField(None),
-        pathways: AddedField(None),
-        ended_consent_days: AddedField(None),
-        enforce_jobs: AddedField(None),
-        overdue_seconds: AddedField(None),
-        evidence: AddedField(None),
-        feeders: AddedField(None),
-        details_days: AddedField(None),
+        capabilities: None,
+        pathways: None,
+        ended_consent_days: None,
+        enforce_jobs: None,
+        overdue_seconds: None,
+        evidence: None,
+        feeders: None,
+        details_days: None,
         cohorts: vec![Cohort { born_from: 1_900, born_through: 1_945, opens: Moment::ZERO }],
         routing: Routing::standard(),
         referral: ReferralTimes::standard().into(),

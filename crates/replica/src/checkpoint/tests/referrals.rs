@@ -4,9 +4,9 @@
 use super::{restored, written};
 use crate::fixture::SyntheticCountry;
 use ledger::model::{
-    AddedField, AgeGroup, AgendaId, Author, BedArea, CloseReason, Decision, DeclineReason,
-    Excluded, FacilityId, Level, Moment, Need, NeedKind, PersonId, PersonStatus, Place, Position,
-    Referral, ReferralId, Revision, Role, ServiceId, Sex, SlotId, Stage, Triage,
+    AgeGroup, AgendaId, Author, BedArea, CloseReason, Decision, DeclineReason, Excluded,
+    FacilityId, Level, Moment, Need, NeedKind, PersonId, PersonStatus, Place, Position, Referral,
+    ReferralId, Revision, Role, ServiceId, Sex, SlotId, Stage, Triage,
 };
 use ledger::operations::{
     AdvanceReferral, AnswerOffer, Arrive, CloseReferral, Discharge, EarlyCloseReason,
@@ -54,15 +54,15 @@ fn request(number: u64) -> RequestReferral {
         near: Some(Position { latitude_e6: 17_000_000, longitude_e6: -96_000_000 }),
         level: Level::NotApplicable,
         sex: Sex::Any,
-        capabilities: AddedField(None),
-        pathway: AddedField(None),
-        onset: AddedField(None),
-        traits: AddedField(None),
+        capabilities: None,
+        pathway: None,
+        onset: None,
+        traits: None,
     };
     let triage = (number > 0).then_some(Triage::Yellow);
     let origin = Some(ORIGIN_FACILITY);
     let person = Some(person(number));
-    let known_at = AddedField(number.is_multiple_of(2).then_some(ORIGIN_FACILITY));
+    let known_at = number.is_multiple_of(2).then_some(ORIGIN_FACILITY);
     let suggested = None;
     let initial_offering = InitialOffering::default();
     RequestReferral {
@@ -73,8 +73,8 @@ fn request(number: u64) -> RequestReferral {
         suggested,
         known_at,
         initial_offering,
-        summary: AddedField(None),
-        allow_conflict: AddedField(None),
+        summary: None,
+        allow_conflict: None,
     }
 }
 
@@ -98,9 +98,9 @@ fn offer(country: &mut SyntheticCountry, number: u64, mode: OfferMode, services:
         policy: None,
         rows: Vec::new(),
         excluded: vec![Excluded { reason: 2, count: 37 }],
-        radius_seconds: AddedField(Some(3_600)),
-        treatment: AddedField(None),
-        excluded_wards: AddedField(None),
+        radius_seconds: Some(3_600),
+        treatment: None,
+        excluded_wards: None,
     });
     let round = referral(country, number).round;
     let make = MakeOffers {
@@ -114,8 +114,8 @@ fn offer(country: &mut SyntheticCountry, number: u64, mode: OfferMode, services:
             widened: false,
             overcapacity: None,
             decision,
-            rerank_within: AddedField(None),
-            deadlines: AddedField(None),
+            rerank_within: None,
+            deadlines: None,
         },
     };
     apply_ok(country, Operation::MakeOffers(make));

@@ -21,8 +21,8 @@ use super::{
 use bytes::Bytes;
 use goldens::decode_with_schema;
 use ledger::model::{
-    AddedField, AgendaId, Author, ByTriage, CallerContext, FeatureLevel, Fingerprint,
-    GroupPosition, Moment, PersonId, Place, RequestId, Role, ServiceId, SlotId,
+    AgendaId, Author, ByTriage, CallerContext, FeatureLevel, Fingerprint, GroupPosition, Moment,
+    PersonId, Place, RequestId, Role, ServiceId, SlotId,
 };
 use ledger::operations::{Hold, HoldItem, HoldOrBook};
 use ledger::{Applied, Command, Event, Meta, Operation};
@@ -141,10 +141,10 @@ fn booking() -> Command {
             overcapacity: None,
             triage: None,
             request_consent: false,
-            allow_conflict: AddedField(None),
-            agreed: AddedField(None),
-            visit: AddedField(None),
-            summary: AddedField(None),
+            allow_conflict: None,
+            agreed: None,
+            visit: None,
+            summary: None,
         }),
     }
 }

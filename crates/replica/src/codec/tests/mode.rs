@@ -44,24 +44,6 @@ pub mod maybe {
     }
 }
 
-pub mod added {
-    use super::{Field, Generator, MessageBuilder, TestValue, maybe};
-    use ledger::model::AddedField;
-
-    pub fn publish<T, V: TestValue>(
-        fields: &mut MessageBuilder<'_>,
-        number: u32,
-        path: &str,
-        _: Field<T, AddedField<V>>,
-    ) {
-        maybe::publish(fields, number, path, |_: &T| None::<&Option<V>>);
-    }
-
-    pub fn draw<V: TestValue>(draw: &mut Generator) -> AddedField<V> {
-        AddedField(maybe::draw(draw))
-    }
-}
-
 pub mod many {
     use super::{Field, Generator, MessageBuilder, TestValue};
     use crate::codec::field::Collection;

@@ -2,7 +2,7 @@
 //! The codec's field tables derive both for nearly all types. This file covers the types with a
 //! hand-written encoding.
 
-use super::mode::{added, maybe, one};
+use super::mode::{maybe, one};
 use super::{Generator, MessageBuilder, Schema};
 use crate::codec::command::StreamPosition;
 use crate::codec::record::{FacilityService, Record};
@@ -206,7 +206,7 @@ impl TestFields for Event {
         maybe::publish(fields, 12, "Event.facility", |of: &Self| Some(&of.facility));
         maybe::publish(fields, 13, "Event.author", |of: &Self| Some(&of.author));
         maybe::publish(fields, 14, "Event.policy", |of: &Self| Some(&of.policy));
-        added::publish(fields, 15, "Event.caller_facility", |of: &Self| Some(&of.caller_facility));
+        maybe::publish(fields, 15, "Event.caller_facility", |of: &Self| Some(&of.caller_facility));
     }
 
     fn random_fields(draw: &mut Generator) -> Self {
@@ -215,7 +215,7 @@ impl TestFields for Event {
             moment: TestValue::draw(draw),
             facility: maybe::draw(draw),
             author: maybe::draw(draw),
-            caller_facility: added::draw(draw),
+            caller_facility: maybe::draw(draw),
             policy: maybe::draw(draw),
             kind: EventKind::random_fields(draw),
         }

@@ -84,14 +84,14 @@ pub fn missing_at_level_9(ledger: &Ledger) -> Vec<&'static str> {
     let mut missing = tables(ledger, &LEVEL_9_TABLES);
     let commitments = || ledger.commitments_from(CommitmentId(0)).map(|(_, record)| record);
     require!(missing, extras in commitments().map(|record| record.extras()) =>
-        extras.delivery.0.is_some(),
-        extras.series.0.is_some(),
-        extras.successor.0.is_some(),
+        extras.delivery.is_some(),
+        extras.series.is_some(),
+        extras.successor.is_some(),
     );
     let services = || ledger.services_from(ServiceId(0)).map(|(_, record)| record);
-    require!(missing, timetable in services().filter_map(|record| record.timetable.0.as_deref()) =>
-        timetable.staffed.0.is_some(),
-        timetable.schedule.imports.0.is_some(),
+    require!(missing, timetable in services().filter_map(|record| record.timetable.as_deref()) =>
+        timetable.staffed.is_some(),
+        timetable.schedule.imports.is_some(),
     );
     missing
 }
@@ -136,20 +136,20 @@ fn catalogue(ledger: &Ledger) -> Vec<&'static str> {
     let mut missing = Vec::new();
     let facilities = || ledger.facilities_from(FacilityId(0)).map(|(_, record)| record);
     let services = || ledger.services_from(ServiceId(0)).map(|(_, record)| record);
-    require!(missing, institution in ledger.institutions() => institution.1.holidays.0.is_some());
+    require!(missing, institution in ledger.institutions() => institution.1.holidays.is_some());
     require!(missing, facility in facilities() =>
         facility.status == FacilityStatus::Merged,
         !facility.aliases.is_empty(),
-        facility.envelope_keys.0.is_some(),
-        facility.profile.telephone.0.is_some(),
-        facility.profile.address.0.is_some(),
+        facility.envelope_keys.is_some(),
+        facility.profile.telephone.is_some(),
+        facility.profile.address.is_some(),
     );
     require!(missing, service in services() =>
         matches!(service.profile.kind, ServiceKind::Bed(_)),
         matches!(service.profile.kind, ServiceKind::Outpatient(_)),
         matches!(service.profile.kind, ServiceKind::Teleconsultation(_)),
         service.intake.reserved > 0,
-        service.attendance.0.is_some(),
+        service.attendance.is_some(),
         service.waiting_entries().iter().any(|entry| entry.hold.is_some()),
         service.waiting_entries().iter().any(|entry| entry.hold.is_none()),
     );
@@ -163,20 +163,20 @@ fn catalogue(ledger: &Ledger) -> Vec<&'static str> {
 fn schedules(ledger: &Ledger) -> Vec<&'static str> {
     let mut missing = Vec::new();
     let services = || ledger.services_from(ServiceId(0)).map(|(_, record)| record);
-    let timetables = || services().filter_map(|service| service.timetable.0.as_deref());
+    let timetables = || services().filter_map(|service| service.timetable.as_deref());
     require!(missing, schedule in timetables().map(|timetable| &timetable.schedule) =>
-        schedule.shifts.iter().any(|shift| shift.quotas.0.is_some()),
-        schedule.shifts.iter().any(|shift| shift.practitioner.0.is_some()),
-        schedule.closures.iter().any(|closure| closure.practitioner.0.is_some()),
+        schedule.shifts.iter().any(|shift| shift.quotas.is_some()),
+        schedule.shifts.iter().any(|shift| shift.practitioner.is_some()),
+        schedule.closures.iter().any(|closure| closure.practitioner.is_some()),
         !schedule.extras.is_empty(),
-        schedule.overbooking.0.is_some(),
-        schedule.contact.0.is_some(),
+        schedule.overbooking.is_some(),
+        schedule.contact.is_some(),
     );
     require!(missing, agenda in ledger.agendas_from(AgendaId(0)).map(|(_, record)| record) =>
         !agenda.blocked.is_empty(),
-        agenda.dropped.0.is_some(),
-        agenda.sessions.0.is_some(),
-        agenda.evicted_weeks.0.is_some(),
+        agenda.dropped.is_some(),
+        agenda.sessions.is_some(),
+        agenda.evicted_weeks.is_some(),
     );
     require!(missing, owner in ledger.calendars().map(|(owner, _)| owner) =>
         matches!(owner, CalendarOwner::AtService { .. }),
@@ -204,10 +204,10 @@ fn commitments(ledger: &Ledger) -> Vec<&'static str> {
         extras.dispute.is_some(),
         extras.transferred_from.is_some(),
         extras.referral.is_some(),
-        extras.arrived.0.is_some(),
-        extras.referrals_closed_at.0.is_some(),
-        extras.attendance_confirmed_at.0.is_some(),
-        extras.modality.0.is_some(),
+        extras.arrived.is_some(),
+        extras.referrals_closed_at.is_some(),
+        extras.attendance_confirmed_at.is_some(),
+        extras.modality.is_some(),
     );
     require!(missing, outcome in ledger.unique_requests_from(0).map(|(_, receipt)| &receipt.outcome) =>
         matches!(outcome, Outcome::Done(_)),
@@ -229,8 +229,8 @@ fn people(ledger: &Ledger) -> Vec<&'static str> {
     require!(missing, extras in people().filter_map(|record| record.extras.as_deref()) =>
         extras.merged_into.is_some(),
         !extras.merged_from.is_empty(),
-        extras.died.0.is_some(),
-        extras.representatives.0.is_some(),
+        extras.died.is_some(),
+        extras.representatives.is_some(),
     );
     require!(missing, order in ledger.orders_from(OrderId(0)).map(|(_, record)| record) =>
         order.countersigned_by.is_some(),
@@ -247,7 +247,7 @@ fn referrals(ledger: &Ledger) -> Vec<&'static str> {
         matches!(referral.stage, Stage::Closed(_)),
         referral.suggested.is_some(),
         referral.decision.is_some(),
-        referral.triaged_by.0.is_some(),
+        referral.triaged_by.is_some(),
         !referral.offers.is_empty(),
     );
     missing
@@ -257,20 +257,20 @@ fn settings_at_level_10(ledger: &Ledger) -> Vec<&'static str> {
     let mut missing = Vec::new();
 
     require!(missing, facility in ledger.facilities_from(FacilityId(0)).map(|(_, record)| record) =>
-        facility.profile.capabilities.0.is_some(),
-        facility.suspensions.0.is_some(),
-        facility.emergency_rate.0.is_some(),
+        facility.profile.capabilities.is_some(),
+        facility.suspensions.is_some(),
+        facility.emergency_rate.is_some(),
     );
     require!(missing, service in ledger.services_from(ServiceId(0)).map(|(_, record)| record) =>
-        service.intake.order_required.0.is_some(),
+        service.intake.order_required.is_some(),
     );
     require!(missing, policy in ledger.policies().map(|(_, record)| record) =>
-        policy.capabilities.0.is_some(),
-        policy.pathways.0.is_some(),
-        policy.ended_consent_days.0.is_some(),
-        policy.routing.queues.0.is_some(),
+        policy.capabilities.is_some(),
+        policy.pathways.is_some(),
+        policy.ended_consent_days.is_some(),
+        policy.routing.queues.is_some(),
     );
-    require!(missing, account in ledger.accounts() => account.1.profile.job.0.is_some());
+    require!(missing, account in ledger.accounts() => account.1.profile.job.is_some());
 
     missing
 }
@@ -281,20 +281,20 @@ fn patients_at_level_10(ledger: &Ledger) -> Vec<&'static str> {
     let commitments = || ledger.commitments_from(CommitmentId(0)).map(|(_, record)| record);
 
     require!(missing, extras in people().filter_map(|record| record.extras.as_deref()) =>
-        extras.death_effects.0.is_some(),
-        extras.links_revoked.0.is_some(),
+        extras.death_effects.is_some(),
+        extras.links_revoked.is_some(),
     );
-    require!(missing, details in ledger.all_details() => details.1.phone_attestation.0.is_some());
+    require!(missing, details in ledger.all_details() => details.1.phone_attestation.is_some());
     require!(missing, extras in commitments().map(|record| record.extras()) =>
-        extras.cancelled_visit.0.is_some(),
-        extras.delivery.0.as_ref().is_some_and(|delivery| delivery.receipts.0.is_some()),
+        extras.cancelled_visit.is_some(),
+        extras.delivery.as_ref().is_some_and(|delivery| delivery.receipts.is_some()),
     );
     require!(missing, study in ledger.studies().iter().map(|(_, record)| record) =>
-        study.visit_service.0.is_some(),
-        study.cancelled.0.is_some(),
+        study.visit_service.is_some(),
+        study.cancelled.is_some(),
     );
-    require!(missing, line in ledger.lines().iter() => line.1.audience.0.is_some());
-    require!(missing, request in ledger.document_requests().iter() => request.1.history.0.is_some());
+    require!(missing, line in ledger.lines().iter() => line.1.audience.is_some());
+    require!(missing, request in ledger.document_requests().iter() => request.1.history.is_some());
 
     missing
 }
@@ -304,17 +304,17 @@ fn referrals_at_level_10(ledger: &Ledger) -> Vec<&'static str> {
     let referrals = || ledger.referrals_from(ReferralId(0)).map(|(_, record)| record);
 
     require!(missing, referral in referrals() =>
-        referral.need.capabilities.0.is_some(),
-        referral.need.pathway.0.is_some(),
-        referral.lost_ward.0.is_some(),
-        referral.before_close.0.is_some(),
-        referral.acknowledgement.0.is_some(),
-        referral.member.0.is_some(),
-        referral.notes.0.is_some(),
+        referral.need.capabilities.is_some(),
+        referral.need.pathway.is_some(),
+        referral.lost_ward.is_some(),
+        referral.before_close.is_some(),
+        referral.acknowledgement.is_some(),
+        referral.member.is_some(),
+        referral.notes.is_some(),
     );
     require!(missing, decision in referrals().filter_map(|record| record.decision.as_deref()) =>
-        decision.treatment.0.is_some(),
-        decision.excluded_wards.0.is_some(),
+        decision.treatment.is_some(),
+        decision.excluded_wards.is_some(),
     );
 
     missing
@@ -323,18 +323,18 @@ fn referrals_at_level_10(ledger: &Ledger) -> Vec<&'static str> {
 fn settings_at_level_11(ledger: &Ledger) -> Vec<&'static str> {
     let mut missing = Vec::new();
 
-    require!(missing, institution in ledger.institutions() => institution.1.changed.0.is_some());
+    require!(missing, institution in ledger.institutions() => institution.1.changed.is_some());
     require!(missing, facility in ledger.facilities_from(FacilityId(0)).map(|(_, record)| record) =>
-        facility.edited.0.is_some(),
+        facility.edited.is_some(),
     );
     require!(missing, service in ledger.services_from(ServiceId(0)).map(|(_, record)| record) =>
-        service.intake_changed.0.is_some(),
-        service.profile.preparation.0.is_some(),
-        service.ward.as_ref().is_some_and(|ward| ward.stated.0.is_some()),
-        service.waiting_entries().iter().any(|entry| entry.hours.0.is_some()),
+        service.intake_changed.is_some(),
+        service.profile.preparation.is_some(),
+        service.ward.as_ref().is_some_and(|ward| ward.stated.is_some()),
+        service.waiting_entries().iter().any(|entry| entry.hours.is_some()),
     );
-    require!(missing, policy in ledger.policies() => policy.1.enforce_jobs.0.is_some());
-    require!(missing, account in ledger.accounts() => account.1.permissions.0.is_some());
+    require!(missing, policy in ledger.policies() => policy.1.enforce_jobs.is_some());
+    require!(missing, account in ledger.accounts() => account.1.permissions.is_some());
 
     missing
 }
@@ -345,38 +345,38 @@ fn patients_at_level_11(ledger: &Ledger) -> Vec<&'static str> {
     let commitments = || ledger.commitments_from(CommitmentId(0)).map(|(_, record)| record);
 
     require!(missing, extras in people().filter_map(|record| record.extras.as_deref()) =>
-        extras.identification.0.is_some(),
+        extras.identification.is_some(),
     );
-    require!(missing, details in ledger.all_details() => details.1.registrations.0.is_some());
+    require!(missing, details in ledger.all_details() => details.1.registrations.is_some());
     require!(missing, extras in commitments().map(|record| record.extras()) =>
-        extras.sender.0.is_some(),
-        extras.agreed.0.is_some(),
-        extras.insurer.0.is_some(),
-        extras.visit.0.is_some(),
+        extras.sender.is_some(),
+        extras.agreed.is_some(),
+        extras.insurer.is_some(),
+        extras.visit.is_some(),
     );
     require!(missing, referral in ledger.referrals_from(ReferralId(0)).map(|(_, record)| record) =>
-        referral.need.onset.0.is_some(),
-        referral.watch.0.is_some(),
+        referral.need.onset.is_some(),
+        referral.watch.is_some(),
     );
-    require!(missing, study in ledger.studies().iter() => study.1.order.0.is_some());
-    require!(missing, line in ledger.lines().iter() => line.1.follow_up.0.is_some());
+    require!(missing, study in ledger.studies().iter() => study.1.order.is_some());
+    require!(missing, line in ledger.lines().iter() => line.1.follow_up.is_some());
 
     missing
 }
 
 fn settings_at_level_12(ledger: &Ledger) -> Vec<&'static str> {
     let mut missing = Vec::new();
-    let pathways = || ledger.policies().filter_map(|(_, policy)| policy.pathways.0.as_deref());
+    let pathways = || ledger.policies().filter_map(|(_, policy)| policy.pathways.as_deref());
 
     require!(missing, facility in ledger.facilities_from(FacilityId(0)).map(|(_, record)| record) =>
-        facility.on_call.0.is_some(),
-        facility.regulation.0.is_some(),
+        facility.on_call.is_some(),
+        facility.regulation.is_some(),
     );
     require!(missing, table in pathways() =>
-        table.rules.iter().any(|rule| rule.door_seconds.0.is_some()),
+        table.rules.iter().any(|rule| rule.door_seconds.is_some()),
     );
     require!(missing, change in ledger.recent_changes(ledger.revision(), ledger.moment()) =>
-        change.1.origin.0.is_some(),
+        change.1.origin.is_some(),
     );
 
     missing
@@ -388,12 +388,12 @@ fn patients_at_level_12(ledger: &Ledger) -> Vec<&'static str> {
     let commitments = || ledger.commitments_from(CommitmentId(0)).map(|(_, record)| record);
 
     require!(missing, extras in people().filter_map(|record| record.extras.as_deref()) =>
-        extras.registrar.0.is_some(),
-        extras.different_people.0.is_some(),
-        extras.merge.0.is_some(),
+        extras.registrar.is_some(),
+        extras.different_people.is_some(),
+        extras.merge.is_some(),
     );
     require!(missing, extras in commitments().map(|record| record.extras()) =>
-        extras.consultation.0.is_some(),
+        extras.consultation.is_some(),
     );
     require!(missing, series in ledger.pending_series().iter().map(|(_, record)| record) =>
         series.cancelled.is_some(),
@@ -407,8 +407,8 @@ fn referrals_at_level_12(ledger: &Ledger) -> Vec<&'static str> {
     let mut missing = Vec::new();
     let referrals = || ledger.referrals_from(ReferralId(0)).map(|(_, record)| record);
 
-    require!(missing, referral in referrals() => referral.need.traits.0.is_some());
-    require!(missing, case in referrals().filter_map(|record| record.coordination.0.as_deref()) =>
+    require!(missing, referral in referrals() => referral.need.traits.is_some());
+    require!(missing, case in referrals().filter_map(|record| record.coordination.as_deref()) =>
         case.assignment.is_some(),
         !case.calls.is_empty(),
         !case.texts.is_empty(),

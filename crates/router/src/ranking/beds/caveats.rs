@@ -39,7 +39,7 @@ impl Arrival<'_> {
         if required.is_empty() {
             return Ok(caveats);
         }
-        let Some(all) = &self.facility.profile.capabilities.0 else {
+        let Some(all) = &self.facility.profile.capabilities else {
             return Ok(Caveats { capability_unknown: true, ..caveats });
         };
 

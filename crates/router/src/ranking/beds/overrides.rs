@@ -61,7 +61,7 @@ pub fn find_stabilising_ward(
     has_candidates: bool,
 ) -> Option<Candidate> {
     let is_unplaced = query.patient(view)?.is_emergency && !has_candidates;
-    if query.need.near.is_none() || query.need.pathway.0.is_none() && !is_unplaced {
+    if query.need.near.is_none() || query.need.pathway.is_none() && !is_unplaced {
         return None;
     }
 

@@ -40,15 +40,15 @@ impl PatientPathway {
         Some(Self {
             rule: view.pathway_rule(need)?,
             preferred: need.traits().preferred,
-            elapsed_seconds: need.onset.0.map_or(since_request, since),
-            has_onset: need.onset.0.is_some(),
+            elapsed_seconds: need.onset.map_or(since_request, since),
+            has_onset: need.onset.is_some(),
         })
     }
 
     /// Returns the time from the start of the limit to the preferred treatment, for a patient whose
     /// turn comes in `seconds`.
     fn treated_after(&self, seconds: u32) -> u32 {
-        let door = self.rule.door_seconds.0.unwrap_or(0);
+        let door = self.rule.door_seconds.unwrap_or(0);
         self.elapsed_seconds.saturating_add(seconds).saturating_add(door)
     }
 
@@ -61,7 +61,7 @@ impl PatientPathway {
     /// after its window. All other treatments still help after their limits.
     pub fn is_possible(&self, seconds: u32) -> bool {
         let is_ischaemic = self.rule.pathway == Pathway::Stroke && !self.is_brain_haemorrhage();
-        let window = self.rule.onset_limit_seconds.0.filter(|_| is_ischaemic);
+        let window = self.rule.onset_limit_seconds.filter(|_| is_ischaemic);
         window.is_none_or(|window| self.treated_after(seconds) <= window)
     }
 

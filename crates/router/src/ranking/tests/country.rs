@@ -52,7 +52,7 @@ impl Country {
             country.world.apply_ok(Operation::PutInstitution(PutInstitution {
                 code,
                 institution,
-                expected: ledger::model::AddedField(None),
+                expected: None,
             }));
             country.institutions.push(code);
         }
@@ -112,11 +112,7 @@ impl Country {
         let sex = *self.rng.pick(&[Sex::Any, Sex::Any, Sex::Any, Sex::Female, Sex::Male]);
         let reserved = if self.rng.percent_chance(20) { 2 } else { 0 };
         let intake = Intake { sex, reserved, accepts: Acceptance::Manual, ..Intake::default() };
-        self.world.apply_ok(Operation::SetIntake(SetIntake {
-            service,
-            intake,
-            expected: ledger::model::AddedField(None),
-        }));
+        self.world.apply_ok(Operation::SetIntake(SetIntake { service, intake, expected: None }));
         if self.rng.percent_chance(5) {
             return;
         }

@@ -26,7 +26,7 @@ fn declare_ct(world: &mut World, ward: ServiceId, is_absent: bool, hours: Vec<Ca
     let facility = world.ledger.facility(world.ledger.service(ward).unwrap().facility).unwrap();
     let mut profile = facility.profile.clone();
     let declared = vec![DeclaredCapability { capability: Capability::CT, is_absent, hours }];
-    profile.capabilities.0 = Some(Arc::new(FacilityCapabilities { declared, offsets: Vec::new() }));
+    profile.capabilities = Some(Arc::new(FacilityCapabilities { declared, offsets: Vec::new() }));
     let put =
         PutFacility { clues: facility.clues, aliases: Vec::new(), profile, services: Vec::new() };
     world.apply_ok(Operation::PutFacility(put));
@@ -44,7 +44,7 @@ pub fn suspend(
 
 fn ct_query() -> Query {
     let mut query = bed_query();
-    query.need.capabilities.0 = CapabilitySet::default().with(Capability::CT);
+    query.need.capabilities = CapabilitySet::default().with(Capability::CT);
     query
 }
 

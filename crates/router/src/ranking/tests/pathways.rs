@@ -12,7 +12,7 @@ use ledger::Operation;
 use ledger::model::SuspensionReason::{Equipment, Saturation};
 use ledger::model::TreatmentTier::{Fallback, Primary, Stabilisation};
 use ledger::model::{
-    AddedField, Author, BedAlert, Capability, CapabilityHours, CapabilitySet, DeclaredCapability,
+    Author, BedAlert, Capability, CapabilityHours, CapabilitySet, DeclaredCapability,
     FacilityCapabilities, FacilityId, Moment, Pathway, PathwayRule, PathwayTable, QueueRule,
     ReferralId, Role, Routing, ServiceId, SuspensionTarget, TreatmentTier, Triage,
 };
@@ -35,7 +35,7 @@ const NEITHER: Declaration = [Some(false); 2];
 /// Returns hospitals at these distances in kilometres. Each starts one emergency per hour.
 fn world_with(hospitals: &[(i32, Declaration)]) -> World {
     let mut world = upgraded_world();
-    let queues = AddedField(Some(QueueRule::new(1)));
+    let queues = Some(QueueRule::new(1));
     world.policy(Routing { queues, ..Routing::standard() });
     let (version, policy) = world.ledger.policy().unwrap();
     let mut policy = policy.clone();
@@ -46,11 +46,10 @@ fn world_with(hospitals: &[(i32, Declaration)]) -> World {
         limit_seconds: 7_200,
         fallback,
         is_approved: true,
-        onset_limit_seconds: AddedField(None),
-        door_seconds: AddedField(None),
+        onset_limit_seconds: None,
+        door_seconds: None,
     };
-    policy.pathways.0 =
-        Some(Arc::new(PathwayTable { rules: vec![rule], ..PathwayTable::default() }));
+    policy.pathways = Some(Arc::new(PathwayTable { rules: vec![rule], ..PathwayTable::default() }));
     world.apply_ok(Operation::PutPolicy(PutPolicy { replaces: Some(version), policy }));
     for (kilometres, declaration) in hospitals {
         let ward = world.add_ward(*kilometres, 5);
@@ -61,7 +60,7 @@ fn world_with(hospitals: &[(i32, Declaration)]) -> World {
             });
         let all = FacilityCapabilities { declared: declared.collect(), offsets: Vec::new() };
         let mut profile = facility.profile.clone();
-        profile.capabilities.0 = Some(Arc::new(all));
+        profile.capabilities = Some(Arc::new(all));
         let put = PutFacility {
             clues: facility.clues,
             aliases: Vec::new(),
@@ -75,7 +74,7 @@ fn world_with(hospitals: &[(i32, Declaration)]) -> World {
 
 fn heart_attack() -> Query {
     let mut query = bed_query();
-    query.need.pathway.0 = Some(Pathway::HeartAttack);
+    query.need.pathway = Some(Pathway::HeartAttack);
     query.requester.triage = Some(Triage::Red);
     query
 }
@@ -87,10 +86,10 @@ fn request() -> RequestReferral {
         need: heart_attack().need,
         triage: Some(Triage::Red),
         suggested: None,
-        known_at: AddedField(None),
+        known_at: None,
         initial_offering: InitialOffering::default(),
-        summary: AddedField(None),
-        allow_conflict: AddedField(None),
+        summary: None,
+        allow_conflict: None,
     }
 }
 
@@ -192,7 +191,7 @@ fn time_since_the_request_counts_against_the_limit() {
 
 fn request_with_onset(world: &World, minutes_ago: u64) -> RequestReferral {
     let mut request = request();
-    request.need.onset.0 = Some(Moment::from_seconds(world.now.seconds() - minutes_ago * 60));
+    request.need.onset = Some(Moment::from_seconds(world.now.seconds() - minutes_ago * 60));
     request
 }
 
@@ -211,8 +210,8 @@ fn time_from_the_door_counts_against_the_limit() {
         let mut world = world_with(&[(1, THROMBOLYSIS), (30, BOTH)]);
         let (version, policy) = world.ledger.policy().unwrap();
         let mut policy = policy.clone();
-        let table = Arc::make_mut(policy.pathways.0.as_mut().unwrap());
-        table.rules[0].door_seconds.0 = Some(door_minutes * 60);
+        let table = Arc::make_mut(policy.pathways.as_mut().unwrap());
+        table.rules[0].door_seconds = Some(door_minutes * 60);
         world.apply_ok(Operation::PutPolicy(PutPolicy { replaces: Some(version), policy }));
 
         world.apply_ok(with_offers(&world, request()));
@@ -314,7 +313,7 @@ fn later_pathway_leaves_a_laboratory_that_is_outside_its_hours() {
     // The epoch was a Thursday, so this is four days from now.
     let weekday = (world.now.seconds() / 86_400 % 7 + 1) as u8;
     let hours = vec![CapabilityHours { weekday, start_minute: 480, end_minute: 840 }];
-    Arc::make_mut(profile.capabilities.0.as_mut().unwrap()).declared[0].hours = hours;
+    Arc::make_mut(profile.capabilities.as_mut().unwrap()).declared[0].hours = hours;
     let put =
         PutFacility { clues: facility.clues, aliases: Vec::new(), profile, services: Vec::new() };
     world.apply_ok(Operation::PutFacility(put));
@@ -405,7 +404,7 @@ fn late_patient_is_suggested_only_a_hospital_that_treats_sooner() {
         }));
 
         let onset = Some(Moment::from_seconds(world.now.seconds() - 7_000));
-        let decline = AddedField(None);
+        let decline = None;
         let correction = SetPathway { referral: FIRST, pathway: None, onset, decline };
         world.apply_ok(Operation::SetPathway(correction));
 

@@ -180,7 +180,7 @@ fn decision_marks_measured_times_only_after_the_upgrade() {
         let index = ServiceIndex::build(&world.ledger);
         let query = query_from(CLINIC);
         let decision = build_decision(&index, &world.ledger, &query, &ranking, world.now);
-        decision.rows.iter().map(|row| row.travel_measured.0).collect()
+        decision.rows.iter().map(|row| row.travel_measured).collect()
     };
     let mut world = World::new();
     assert_eq!(marks(&world), [None; 3]);

@@ -6,8 +6,8 @@ use super::{services, slot_query};
 use crate::{Exclusion, Query, ServiceIndex, rank};
 use ledger::Operation;
 use ledger::model::{
-    AddedField, AgendaShape, Booker, FacilityId, FeatureLevel, Horizon, Intake, Moment, Position,
-    Quotas, ServiceId, ServiceKind, Session, Sessions, Specialty, Timetable,
+    AgendaShape, Booker, FacilityId, FeatureLevel, Horizon, Intake, Moment, Position, Quotas,
+    ServiceId, ServiceKind, Session, Sessions, Specialty, Timetable,
 };
 use ledger::operations::{PublishAgenda, PutFacility, PutSchedule, RaiseLevel, SetIntake};
 use proptest::prelude::*;
@@ -83,16 +83,16 @@ fn follow_up_slot_is_no_opening_but_is_offered_to_those_who_may_book_it() {
         until: one_slot(1).end(),
         step_seconds: one_slot(1).step_seconds,
         quotas: Quotas { follow_up: 1, ..Quotas::default() },
-        weekly: AddedField(None),
-        practitioner: AddedField(None),
+        weekly: None,
+        practitioner: None,
     };
     let horizon = Horizon { until: Moment::MAX, ..Horizon::default() };
     world.apply_ok(Operation::PutSchedule(PutSchedule {
         service,
         timetable: Arc::new(Timetable { horizon, ..Timetable::default() }),
         shapes: vec![one_slot(1), one_slot(30)],
-        sessions: AddedField(Some(Sessions { list: [session].into(), overbooking: 0 })),
-        practitioners: AddedField(None),
+        sessions: Some(Sessions { list: [session].into(), overbooking: 0 }),
+        practitioners: None,
         allow_stranding: false,
     }));
     assert_eq!(world.ledger.earliest_opening(service), one_slot(30).start);
@@ -113,8 +113,8 @@ fn clinic_that_requires_an_order_is_excluded_for_the_public() {
     world.apply_ok(Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }));
     let service = add_clinic(&mut world, 1, DAY);
     let open = add_clinic(&mut world, 20, DAY);
-    let intake = Intake { order_required: AddedField(Some(true)), ..Intake::default() };
-    world.apply_ok(Operation::SetIntake(SetIntake { service, intake, expected: AddedField(None) }));
+    let intake = Intake { order_required: Some(true), ..Intake::default() };
+    world.apply_ok(Operation::SetIntake(SetIntake { service, intake, expected: None }));
     let rank_for = |booker| world.rank(&Query { booker, ..best_one() });
     let public = Booker { is_public: true, ..Booker::default() };
     assert_eq!(services(&rank_for(public)), [open]);

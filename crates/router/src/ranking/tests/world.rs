@@ -2,11 +2,11 @@
 
 use crate::{Query, Ranking, ServiceIndex, rank};
 use ledger::model::{
-    Action, Actions, AddedField, AgeGroup, AgendaShape, Author, BasisKind, BedArea, BedCount,
-    BedType, Channel, Coverage, Day, Disposition, Institution, InstitutionCode, JournalDays, Level,
-    Link, Moment, Need, NeedKind, Overcapacity, PersonId, PersonStatus, Place, Policy,
-    PolicyVersion, Position, Purposes, ReferralTimes, Role, Roles, Routing, Rule, Scope,
-    SearchRadius, ServiceId, ServiceKind, Sex, Text, Triage,
+    Action, Actions, AgeGroup, AgendaShape, Author, BasisKind, BedArea, BedCount, BedType, Channel,
+    Coverage, Day, Disposition, Institution, InstitutionCode, JournalDays, Level, Link, Moment,
+    Need, NeedKind, Overcapacity, PersonId, PersonStatus, Place, Policy, PolicyVersion, Position,
+    Purposes, ReferralTimes, Role, Roles, Routing, Rule, Scope, SearchRadius, ServiceId,
+    ServiceKind, Sex, Text, Triage,
 };
 use ledger::operations::{
     AffiliationLine, ConfirmCapacity, FeedAffiliations, GrantConsent, Hold, HoldItem, HoldOrBook,
@@ -42,7 +42,7 @@ impl World {
             world.apply_ok(Operation::PutInstitution(PutInstitution {
                 code,
                 institution,
-                expected: AddedField(None),
+                expected: None,
             }));
         }
         world
@@ -99,8 +99,8 @@ impl World {
             available,
             accounted_through: 0,
             exceptions: Vec::new(),
-            counted: AddedField(None),
-            board: AddedField(None),
+            counted: None,
+            board: None,
         }));
     }
 
@@ -129,11 +129,11 @@ impl World {
             person: None,
             triage: None,
             request_consent: false,
-            allow_conflict: AddedField(None),
+            allow_conflict: None,
             overcapacity: None,
-            agreed: AddedField(None),
-            visit: AddedField(None),
-            summary: AddedField(None),
+            agreed: None,
+            visit: None,
+            summary: None,
         }));
     }
 
@@ -150,8 +150,7 @@ impl World {
     /// Installs the policy of [`World::policy`] with the default weights and the given search
     /// radius for referrals.
     pub fn set_radius_policy(&mut self, reach: SearchRadius) {
-        let times =
-            ReferralTimes { search_radius: AddedField(Some(reach)), ..ReferralTimes::standard() };
+        let times = ReferralTimes { search_radius: Some(reach), ..ReferralTimes::standard() };
         self.put_policy(None, Routing::standard(), times);
     }
 
@@ -159,7 +158,7 @@ impl World {
     /// a full ward if the nearest free bed is more than `extra_travel_seconds` farther away.
     pub fn set_overcapacity_policy(&mut self, extra_travel_seconds: u32) {
         let reason = Text::new("full").expect("short");
-        let overcapacity = AddedField(Some(Overcapacity { extra_travel_seconds, beds: 2, reason }));
+        let overcapacity = Some(Overcapacity { extra_travel_seconds, beds: 2, reason });
         let times = ReferralTimes { overcapacity, ..ReferralTimes::standard() };
         let current = self.ledger.policy().map(|(version, _)| version);
         self.put_policy(current, Routing::standard(), times);
@@ -202,14 +201,14 @@ impl World {
             credential_days: 3_652,
             cohorts: Vec::new(),
             journal_days: JournalDays(0),
-            capabilities: AddedField(None),
-            pathways: AddedField(None),
-            ended_consent_days: AddedField(None),
-            enforce_jobs: AddedField(None),
-            overdue_seconds: AddedField(None),
-            evidence: AddedField(None),
-            feeders: AddedField(None),
-            details_days: AddedField(None),
+            capabilities: None,
+            pathways: None,
+            ended_consent_days: None,
+            enforce_jobs: None,
+            overdue_seconds: None,
+            evidence: None,
+            feeders: None,
+            details_days: None,
             routing,
             referral: referral.into(),
         };
@@ -275,7 +274,7 @@ impl World {
             scope,
             channel,
             witness,
-            evidence: AddedField(None),
+            evidence: None,
         }));
     }
 }
@@ -290,10 +289,10 @@ pub fn need(kind: NeedKind) -> Need {
         near: Some(Position::default()),
         level: Level::NotApplicable,
         sex: Sex::Any,
-        capabilities: AddedField(None),
-        pathway: AddedField(None),
-        onset: AddedField(None),
-        traits: AddedField(None),
+        capabilities: None,
+        pathway: None,
+        onset: None,
+        traits: None,
     }
 }
 

@@ -3,9 +3,7 @@
 use crate::ranking::tests::world::{World, bed, need};
 use crate::{ServiceIndex, plan_initial_offers};
 use ledger::Operation;
-use ledger::model::{
-    AddedField, AgeGroup, Author, ByTriage, Need, Position, Role, SearchRadius, Sex, Triage,
-};
+use ledger::model::{AgeGroup, Author, ByTriage, Need, Position, Role, SearchRadius, Sex, Triage};
 use ledger::operations::{InitialOffering, RequestReferral};
 
 /// Returns a referral request from `kilometres` east of the origin.
@@ -18,10 +16,10 @@ fn referral_request_at(triage: Triage, kilometres: i32, sex: Sex) -> RequestRefe
         need,
         triage: Some(triage),
         suggested: None,
-        known_at: AddedField(None),
+        known_at: None,
         initial_offering: InitialOffering::default(),
-        summary: AddedField(None),
-        allow_conflict: AddedField(None),
+        summary: None,
+        allow_conflict: None,
     }
 }
 

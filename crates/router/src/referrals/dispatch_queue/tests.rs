@@ -5,8 +5,8 @@ use crate::ranking::tests::world::{World, bed, need};
 use crate::referrals::dispatch_queue::queued_referrals;
 use crate::{DispatchQueue, ServiceIndex};
 use ledger::model::{
-    AddedField, AgeGroup, AgendaId, Author, CommitmentId, Moment, NeedKind, Place, ReferralId,
-    Role, ServiceKind, SlotId, Specialty, Triage,
+    AgeGroup, AgendaId, Author, CommitmentId, Moment, NeedKind, Place, ReferralId, Role,
+    ServiceKind, SlotId, Specialty, Triage,
 };
 use ledger::operations::{Cancel, InitialOffering, MakeOffers, RequestReferral};
 use ledger::{Command, Operation};
@@ -22,7 +22,7 @@ impl World {
         let need = need(kind);
         let triage = Some(triage);
         let suggested = None;
-        let known_at = AddedField(None);
+        let known_at = None;
         let origin = None;
         let person = None;
         let initial_offering = InitialOffering::default();
@@ -34,8 +34,8 @@ impl World {
             suggested,
             known_at,
             initial_offering,
-            summary: AddedField(None),
-            allow_conflict: AddedField(None),
+            summary: None,
+            allow_conflict: None,
         };
         let author = Some(Author { principal: 1, role: Role::Desk });
         let command =

@@ -112,7 +112,7 @@ fn cost_inputs(row: &RankedCandidate, is_bed: bool) -> CostInputs {
         bed_discrepancies: row.divergence,
         crossing: row.crossing,
         new_to_facility: !row.patient_known,
-        offline_seconds: row.offline_seconds.0.unwrap_or(0),
+        offline_seconds: row.offline_seconds.unwrap_or(0),
     }
 }
 

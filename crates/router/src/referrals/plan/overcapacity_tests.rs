@@ -2,8 +2,8 @@
 
 use crate::ranking::tests::world::{World, bed, need};
 use ledger::model::{
-    AddedField, AgeGroup, CommitmentId, FacilityId, FeatureLevel, PersonId, Place, ReferralId,
-    Role, Routing, ServiceId, Stage, Triage,
+    AgeGroup, CommitmentId, FacilityId, FeatureLevel, PersonId, Place, ReferralId, Role, Routing,
+    ServiceId, Stage, Triage,
 };
 use ledger::operations::{
     Arrive, Cancel, Hold, HoldOrBook, InitialOffering, MergeFacility, RaiseLevel, RequestReferral,
@@ -29,10 +29,10 @@ impl World {
             need: need(bed(AgeGroup::Any, false, false)),
             triage: Some(Triage::Red),
             suggested: None,
-            known_at: AddedField(None),
+            known_at: None,
             initial_offering: InitialOffering::default(),
-            summary: AddedField(None),
-            allow_conflict: AddedField(None),
+            summary: None,
+            allow_conflict: None,
         };
         self.apply_as(Role::Desk, Operation::RequestReferral(request));
         id

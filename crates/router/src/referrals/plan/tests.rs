@@ -6,8 +6,8 @@ use crate::{
     recompute_costs,
 };
 use ledger::model::{
-    AddedField, AgeGroup, Author, Channel, ConsentRequestId, DeclineReason, FacilityId, Feature,
-    PersonId, Place, ReferralId, ReferralTimes, Role, Routing, ServiceKind, Stage, Triage,
+    AgeGroup, Author, Channel, ConsentRequestId, DeclineReason, FacilityId, Feature, PersonId,
+    Place, ReferralId, ReferralTimes, Role, Routing, ServiceKind, Stage, Triage,
 };
 use ledger::operations::{
     AnswerConsentRequest, AnswerOffer, ConfirmCapacity, ConsentAnswer, InitialOffering, MakeOffers,
@@ -48,10 +48,10 @@ impl World {
                 need,
                 triage: Some(triage),
                 suggested: None,
-                known_at: AddedField(known_at),
+                known_at,
                 initial_offering: InitialOffering::default(),
-                summary: AddedField(None),
-                allow_conflict: AddedField(None),
+                summary: None,
+                allow_conflict: None,
             }),
         );
         ReferralId(number)
@@ -159,10 +159,10 @@ fn initial_offers_match_the_plan_made_after_commit() {
             need: need(bed(AgeGroup::Any, false, false)),
             triage,
             suggested: None,
-            known_at: AddedField(None),
+            known_at: None,
             initial_offering: InitialOffering::default(),
-            summary: AddedField(None),
-            allow_conflict: AddedField(None),
+            summary: None,
+            allow_conflict: None,
         };
         let advice = plan_initial_offers(
             &ServiceIndex::build(&world.ledger),
@@ -244,13 +244,7 @@ fn institution_is_skipped_after_consent_is_not_given() {
             Some(answer) => {
                 let channel = Channel::App;
                 let witness = None;
-                let no = AnswerConsentRequest {
-                    request,
-                    answer,
-                    channel,
-                    witness,
-                    evidence: AddedField(None),
-                };
+                let no = AnswerConsentRequest { request, answer, channel, witness, evidence: None };
                 world.apply_as(Role::Citizen, Operation::AnswerConsentRequest(no));
             }
             None => {
@@ -373,10 +367,10 @@ fn referral_without_triage_gets_no_offers() {
             need,
             triage: None,
             suggested: None,
-            known_at: AddedField(None),
+            known_at: None,
             initial_offering: InitialOffering::default(),
-            summary: AddedField(None),
-            allow_conflict: AddedField(None),
+            summary: None,
+            allow_conflict: None,
         }),
     );
     assert_eq!(world.plan(ReferralId(0)), None);

@@ -7,7 +7,7 @@ use crate::referrals::search::Found;
 use ledger::View;
 use ledger::limits::DECISION_CANDIDATES_MAX;
 use ledger::model::TreatmentTier::Primary;
-use ledger::model::{AddedField, Moment, Need, NeedKind, Referral};
+use ledger::model::{Moment, Need, NeedKind, Referral};
 use ledger::operations::Offering;
 
 /// Whether hospitals' emergency queues affect this referral's ranking.
@@ -35,14 +35,12 @@ pub(crate) fn retain_in_rerank_order(candidates: &mut Vec<Candidate>) {
 pub(crate) fn limit_rerank(view: &View, need: &Need, found: Found, now: Moment) -> Offering {
     let Found { offering, ranked } = found;
     let rows = &offering.decision.rows;
-    let (Some(_), Some(first), Some(last)) =
-        (offering.rerank_within.0, ranked.first(), rows.last())
+    let (Some(_), Some(first), Some(last)) = (offering.rerank_within, ranked.first(), rows.last())
     else {
         return offering;
     };
 
-    let overcapacity =
-        view.policy().and_then(|(_, policy)| policy.referral.overcapacity.0.as_ref());
+    let overcapacity = view.policy().and_then(|(_, policy)| policy.referral.overcapacity.as_ref());
     let acceptable_cost = if first.assessment.caveats != Caveats::default() {
         // Only a new search can tell whether a caveat is still worth a longer wait.
         first.cost.total()
@@ -60,12 +58,12 @@ pub(crate) fn limit_rerank(view: &View, need: &Need, found: Found, now: Moment) 
 
     // Beyond a pathway's time limit, its fallback may be better.
     if let Some(treatment) = first.assessment.treatment.filter(|it| it.tier == Primary) {
-        let elapsed = need.onset.0.map_or(0, |onset| now.seconds_since(onset));
+        let elapsed = need.onset.map_or(0, |onset| now.seconds_since(onset));
         let elapsed = u32::try_from(elapsed).unwrap_or(u32::MAX);
         let remaining = treatment.arrival_limit_seconds().saturating_sub(elapsed);
         max_cost = max_cost.min(remaining.max(last.cost));
     }
-    Offering { rerank_within: AddedField(Some(max_cost)), ..offering }
+    Offering { rerank_within: Some(max_cost), ..offering }
 }
 
 #[cfg(test)]

@@ -8,9 +8,9 @@ use crate::{
 };
 use ledger::model::TreatmentTier::Stabilisation;
 use ledger::model::{
-    AddedField, Author, CallerContext, FacilityId, FeatureLevel, IncidentProfile,
-    JustificationReason, PersonId, QueueClass, QueueRule, ReferralId, Role, Routing, ServiceId,
-    ServiceKind, Stage, SuspensionReason, SuspensionTarget, Text, Triage,
+    Author, CallerContext, FacilityId, FeatureLevel, IncidentProfile, JustificationReason,
+    PersonId, QueueClass, QueueRule, ReferralId, Role, Routing, ServiceId, ServiceKind, Stage,
+    SuspensionReason, SuspensionTarget, Text, Triage,
 };
 use ledger::operations::{
     AddIncidentPatients, AdvanceReferral, Arrive, CloseReferral, ConfirmCapacity, EarlyCloseReason,
@@ -28,7 +28,7 @@ const DESK: Author = Author { principal: 1, role: Role::Desk };
 fn hospitals(count: i32, default_rate: u8) -> World {
     let mut world = World::new();
     world.apply_ok(Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }));
-    let queues = AddedField(Some(QueueRule::new(default_rate)));
+    let queues = Some(QueueRule::new(default_rate));
     world.policy(Routing { queues, ..Routing::standard() });
     for kilometres in 1..=count {
         world.add_ward(kilometres, 10);
@@ -56,10 +56,10 @@ fn request() -> RequestReferral {
         need: bed_query().need,
         triage: Some(Triage::Red),
         suggested: None,
-        known_at: AddedField(None),
+        known_at: None,
         initial_offering: InitialOffering::default(),
-        summary: AddedField(None),
-        allow_conflict: AddedField(None),
+        summary: None,
+        allow_conflict: None,
     }
 }
 
@@ -111,7 +111,7 @@ fn plan_green_patients(
         need,
         triage: Triage::Green,
         initial_offering: InitialOffering::default(),
-        deceased: AddedField(None),
+        deceased: None,
     });
     let mut operation = AddIncidentPatients { target, patients: patients.collect() };
     let author = Some(Author { role: Role::Operator, ..DESK });
@@ -144,8 +144,8 @@ fn green_evacuees_are_spread_by_queues() {
 fn nearest_wins_if_queues_are_disabled_or_have_no_rate() {
     let mut disabled = hospitals(2, 2);
     disabled.apply_ok(set_rate(0, 1));
-    let rule = QueueRule { disabled: AddedField(Some(true)), ..QueueRule::new(2) };
-    disabled.replace_policy(Routing { queues: AddedField(Some(rule)), ..Routing::standard() });
+    let rule = QueueRule { disabled: Some(true), ..QueueRule::new(2) };
+    disabled.replace_policy(Routing { queues: Some(rule), ..Routing::standard() });
     for mut world in [disabled, hospitals(2, 0)] {
         refer_concurrently(&mut world, 2);
         refer_concurrently(&mut world, 1);

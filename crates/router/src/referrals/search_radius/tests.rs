@@ -31,7 +31,7 @@ fn world_with_free_bed_at(reach: SearchRadius, kilometres: i32) -> World {
 fn radius_hours(world: &World, id: ReferralId) -> Option<u32> {
     let referral = world.ledger.referral(id).expect("the referral exists");
     let decision = referral.decision.as_ref().expect("a decision is recorded");
-    decision.radius_seconds.0.map(|seconds| seconds / HOUR_SECONDS)
+    decision.radius_seconds.map(|seconds| seconds / HOUR_SECONDS)
 }
 
 #[test]

@@ -18,14 +18,14 @@ pub(super) fn limit_query(view: &View, referral: &Referral, mut query: Query) ->
 
     // The trauma pathway would fill the trauma centres. It applies if the patient gets worse.
     if referral.is_casualty() {
-        query.need.pathway.0 = None;
+        query.need.pathway = None;
     }
     let is_evacuee = referral.incident().is_some_and(|it| it.profile.evacuated.is_some());
     if !is_evacuee || u64::from(query.elapsed_seconds) < EVACUATION_WIDEN_AFTER_SECONDS {
         query.max_travel_seconds = INCIDENT_TRAVEL_SECONDS_MAX;
     }
     let has_overcapacity =
-        view.policy().is_some_and(|(_, policy)| policy.referral.overcapacity.0.is_some());
+        view.policy().is_some_and(|(_, policy)| policy.referral.overcapacity.is_some());
     if !has_overcapacity
         && matches!(query.need.kind, NeedKind::Bed { area: BedArea::Emergency, .. })
     {

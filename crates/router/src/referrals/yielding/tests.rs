@@ -8,9 +8,9 @@ use crate::{
 use ledger::Operation;
 use ledger::model::Triage::{Green, Red, Yellow};
 use ledger::model::{
-    AddedField, AgeGroup, Author, BedArea, BedType, CallerContext, FacilityId, FeatureLevel,
-    IncidentProfile, JustificationReason, Need, NeedKind, Pathway, PersonId, Position, QueueClass,
-    QueueRule, ReferralId, Role, Routing, ServiceId, ServiceKind, Text, Triage,
+    AgeGroup, Author, BedArea, BedType, CallerContext, FacilityId, FeatureLevel, IncidentProfile,
+    JustificationReason, Need, NeedKind, Pathway, PersonId, Position, QueueClass, QueueRule,
+    ReferralId, Role, Routing, ServiceId, ServiceKind, Text, Triage,
 };
 use ledger::operations::{
     AddIncidentPatients, ConfirmCapacity, IncidentPatient, IncidentTarget, InitialOffering,
@@ -54,10 +54,10 @@ pub fn open_with_pathway(
     let bed = NeedKind::Bed { area: AREA, age: AgeGroup::Any, isolation: false, ventilator: false };
     let patients = levels.iter().zip(1_u128..).map(|(triage, number)| IncidentPatient {
         person: PersonId(number.try_into().expect("not zero")),
-        need: Need { pathway: AddedField(pathway), ..need(bed) },
+        need: Need { pathway, ..need(bed) },
         triage: *triage,
         initial_offering: InitialOffering::default(),
-        deceased: AddedField(None),
+        deceased: None,
     });
     let mut operation = AddIncidentPatients { target, patients: patients.collect() };
     let index = ServiceIndex::build(&world.ledger);
@@ -107,10 +107,10 @@ fn only_emergencies_exceed_capacity() {
 
 #[test]
 fn incident_spreads_its_emergencies_whatever_the_policy() {
-    let disabled = QueueRule { disabled: AddedField(Some(true)), ..QueueRule::DEFAULT };
+    let disabled = QueueRule { disabled: Some(true), ..QueueRule::DEFAULT };
     for rule in [None, Some(disabled), Some(QueueRule::new(0))] {
         let mut world = departments(&[(3, 10), (4, 10), (5, 10), (6, 10)]);
-        world.replace_policy(Routing { queues: AddedField(rule), ..Routing::standard() });
+        world.replace_policy(Routing { queues: rule, ..Routing::standard() });
         open_incident(&mut world, &[Red; 16], None);
 
         let destinations = destinations(&world);
@@ -128,7 +128,7 @@ fn incident_spreads_its_emergencies_whatever_the_policy() {
 #[test]
 fn emergency_waits_only_for_emergencies() {
     let mut world = departments(&[(1, 10)]);
-    let queues = AddedField(Some(QueueRule::new(60)));
+    let queues = Some(QueueRule::new(60));
     world.replace_policy(Routing { queues, ..Routing::standard() });
     open_incident(&mut world, &[Green, Yellow, Red, Red, Green], None);
     let referrals = world.ledger.referrals_from(ReferralId(0));

@@ -248,7 +248,7 @@ impl Visit {
             let EventKind::Granted { place, service, start, visit, .. } = &event.kind else {
                 return None;
             };
-            let flags = visit.0.as_deref();
+            let flags = visit.as_deref();
             Some(Self {
                 id: entry.commitment,
                 person: entry.person()?,

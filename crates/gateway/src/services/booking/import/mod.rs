@@ -212,7 +212,7 @@ impl Import {
                     operation: Operation::RevokeConsent(revoke),
                     ..self.template.clone()
                 };
-                command.caller.person.0 = Some(person);
+                command.caller.person = Some(person);
                 revocations.push(command);
             }
             self.gateway.replica.propose(revocations, *deadline).await?;

@@ -12,8 +12,8 @@ use api::v1::RowVerdict;
 use api::{names, v1};
 use i18n::t;
 use ledger::model::{
-    AddedField, Channel, Commitment, CommitmentId, Feature, Moment, PersonId, Place, Revision,
-    VisitFlags, VisitOptions,
+    Channel, Commitment, CommitmentId, Feature, Moment, PersonId, Place, Revision, VisitFlags,
+    VisitOptions,
 };
 use ledger::operations::{GrantConsent, Hold, HoldItem, HoldOrBook, RegisterOwnPatient};
 use ledger::{Command, Done, Ledger, Operation, Outcome, Rejection, View};
@@ -230,7 +230,7 @@ impl Planner<'_> {
 
         let mut hold = Hold {
             summary: initial_summary(gateway, call, input, Some(&summary))?,
-            visit: AddedField(Some(Arc::new(options))),
+            visit: Some(Arc::new(options)),
             ..Hold::with_defaults(places, HoldOrBook::Book, Some(person))
         };
         if let Some(slots) = long {

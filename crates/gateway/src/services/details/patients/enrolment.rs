@@ -18,7 +18,7 @@ use api::convert::consent_term;
 use api::{FieldError, v1};
 use identity::{TemporaryId, TemporaryKind};
 use ledger::model::{
-    Action, AddedField, Channel, Evidence, FacilityId, Feature, InstitutionCode, Moment, PersonId,
+    Action, Channel, Evidence, FacilityId, Feature, InstitutionCode, Moment, PersonId,
     PersonStatus, Purpose, Purposes, Scope,
 };
 use ledger::operations::{GrantConsent, PutRegistration, RegisterOwnPatient, RegisterPerson};
@@ -204,6 +204,6 @@ pub(super) fn statement(
         until: visit.map_or(usual_end, consent_term::after_visit),
     };
     let witness = Some(viewer.author.principal);
-    let evidence = AddedField(Some(Evidence::StaffStatement));
+    let evidence = Some(Evidence::StaffStatement);
     Ok(Operation::GrantConsent(GrantConsent { person, scope, channel, witness, evidence }))
 }

@@ -15,8 +15,8 @@ use api::v1::ErrorReason;
 use api::{FieldError, v1};
 use i18n::t;
 use ledger::model::{
-    Action, AddedField, Channel, DetailField, FacilityId, Feature, IdentityChange, Moment,
-    PersonId, Purpose, Revision,
+    Action, Channel, DetailField, FacilityId, Feature, IdentityChange, Moment, PersonId, Purpose,
+    Revision,
 };
 use ledger::operations::{
     LinkPerson, MergePatients, MergePersons, PutDetails, PutRegistration, ReplaceCurp,
@@ -183,7 +183,7 @@ fn details_to_copy(
         set: Vec::new(),
         clear: DetailField::ALL.to_vec(),
         add_only: Vec::new(),
-        age: AddedField(None),
+        age: None,
     };
     Ok(vec![Operation::PutRegistration(put), Operation::PutDetails(clear)])
 }
@@ -198,7 +198,7 @@ fn operation(request: Request) -> Operation {
             Operation::MergePersons(MergePersons { duplicate: person, into })
         }
         IdentityChange::AddCurp { link } => {
-            let grants_sign_in = AddedField(Some(true));
+            let grants_sign_in = Some(true);
             Operation::LinkPerson(LinkPerson { person, link, grants_sign_in })
         }
         IdentityChange::NewCurp { link } => {

@@ -87,7 +87,7 @@ async fn describe(
     person: PersonId,
     proposal: &IdentityProposal,
 ) -> Result<Option<v1::IdentityRequest>, ApiError> {
-    let facility = proposal.facility.0.ok_or(Rejection::Internal)?;
+    let facility = proposal.facility.ok_or(Rejection::Internal)?;
     let call = at_facility(call, view, facility)?;
     let mut people = vec![person];
     if let IdentityChange::MergeInto { into } = proposal.change {
@@ -152,7 +152,7 @@ pub(in crate::services::details) async fn answer(
     let (facility, change) = record
         .and_then(|(_, record)| record.proposal())
         .filter(|it| viewer.now < it.expires && time::timestamp(it.expires) == input.expire_time)
-        .and_then(|it| Some((it.facility.0?, it.change)))
+        .and_then(|it| Some((it.facility?, it.change)))
         .filter(|(facility, _)| viewer.decide(&Resource::IdentityRequests(*facility)).is_ok())
         .ok_or(ErrorReason::NoSuchRequest)?;
     let call = &at_facility(call, &view, facility)?;

@@ -115,7 +115,7 @@ impl Roster {
             comparison: None,
             has_identity_request: record
                 .proposal()
-                .is_some_and(|it| it.facility.0 == Some(self.facility) && viewer.now < it.expires),
+                .is_some_and(|it| it.facility == Some(self.facility) && viewer.now < it.expires),
         };
         Ok(Found { access, patient })
     }

@@ -13,7 +13,6 @@ use super::person::PersonId;
 use crate::collections::thin_slice::ThinSlice;
 use crate::digest::{Digester, Digestible};
 use crate::limits::{ENCRYPTED_BYTES_MAX, REGISTRATIONS_PER_PERSON_MAX};
-use crate::model::added_field::AddedField;
 use crate::model::catalogue::institution::InstitutionCode;
 use crate::model::cluster::author::Author;
 use crate::model::ids::{CommitmentId, FacilityId, ReferralId};
@@ -98,9 +97,11 @@ pub struct PersonDetails {
     /// period starts at this time.
     pub last_used: Moment,
     /// Who verified the phone; unset if that happened below feature level 10.
-    pub phone_attestation: AddedField<Arc<PhoneAttestation>>,
+    #[added]
+    pub phone_attestation: Option<Arc<PhoneAttestation>>,
     /// The facilities that list the person as their patient.
-    pub registrations: AddedField<Registrations>,
+    #[added]
+    pub registrations: Option<Registrations>,
 }
 
 /// A person's registrations.
@@ -149,7 +150,7 @@ impl PersonDetails {
     /// Returns the registrations, the least recently used first.
     #[must_use]
     pub fn registrations(&self) -> &[Registration] {
-        self.registrations.0.as_ref().map_or(&[], |registrations| &registrations.all)
+        self.registrations.as_ref().map_or(&[], |registrations| &registrations.all)
     }
 
     /// Iterates over the facilities' own copies.
@@ -192,7 +193,7 @@ impl PersonDetails {
 
     /// Replaces the registrations.
     pub fn set_registrations(&mut self, all: &[Registration]) {
-        self.registrations.0 =
+        self.registrations =
             if all.is_empty() { None } else { Some(Registrations { all: ThinSlice::new(all) }) };
     }
 
@@ -200,7 +201,7 @@ impl PersonDetails {
     pub(crate) fn set(&mut self, field: DetailField, value: Option<Encrypted>) {
         self.phone_verified &= field != DetailField::Phone || self.get(field) == value;
         if !self.phone_verified {
-            self.phone_attestation = AddedField(None);
+            self.phone_attestation = None;
         }
 
         let mut fields: Vec<_> = self.fields.iter().filter(|it| it.field != field).collect();
@@ -250,9 +251,11 @@ pub struct CaseSummary {
     /// The encrypted summary, with only the start of a long reason.
     pub value: Encrypted,
     /// The request that created the case, if `value` was encrypted for that instead.
-    pub request: AddedField<u128>,
+    #[added]
+    pub request: Option<u128>,
     /// The summary with the whole of a long reason, which stays on disk.
-    pub whole: AddedField<ReasonStub>,
+    #[added]
+    pub whole: Option<ReasonStub>,
 }
 
 /// The summary in the command that creates its case.
@@ -263,8 +266,8 @@ pub struct InitialSummary {
     /// The encrypted summary, with only the start of a long reason.
     pub value: Encrypted,
     /// The encrypted summary with the whole of a long reason.
-    #[level(LongReasons)]
-    pub whole: AddedField<Sealed>,
+    #[added(LongReasons)]
+    pub whole: Option<Sealed>,
 }
 
 /// It is excluded from the request's hash, because a retry may encrypt it with a newer key.

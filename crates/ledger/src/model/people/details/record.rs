@@ -6,7 +6,6 @@
 use super::{DetailField, Encrypted, PackedDetails, PersonDetails, PhoneAttestation, Registration};
 use crate::collections::thin_slice::ThinSlice;
 use crate::digest::{Digester, Digestible};
-use crate::model::added_field::AddedField;
 use crate::model::ids::FacilityId;
 use crate::model::moment::Moment;
 use crate::model::people::person::PersonId;
@@ -77,9 +76,9 @@ impl DetailsRecord {
             [Registration { facility, copy: None }] => NonZeroU32::new(facility.0.wrapping_add(1)),
             _ => None,
         };
-        let listed = details.registrations.0.as_ref().filter(|_| only_facility.is_none());
+        let listed = details.registrations.as_ref().filter(|_| only_facility.is_none());
         let extras = Extras {
-            attestation: details.phone_attestation.0.as_deref().copied(),
+            attestation: details.phone_attestation.as_deref().copied(),
             registrations: listed.map(|registrations| registrations.all.clone()),
         };
         let has_extras = extras.attestation.is_some() || extras.registrations.is_some();
@@ -102,8 +101,8 @@ impl DetailsRecord {
             fields,
             phone_verified: self.phone_verified,
             last_used: self.last_used,
-            phone_attestation: AddedField(self.phone_attestation().map(Into::into)),
-            registrations: AddedField(None),
+            phone_attestation: self.phone_attestation().map(Into::into),
+            registrations: None,
         };
         self.visit_registrations(|all| details.set_registrations(all));
         details
@@ -172,7 +171,7 @@ impl Digestible for DetailsRecord {
     fn feed(&self, digester: &mut Digester) {
         digester.resume(self.fields_hash);
         (self.phone_verified, self.last_used).feed(digester);
-        AddedField(self.phone_attestation()).feed(digester);
+        digester.added(&self.phone_attestation());
         self.visit_registrations(|all| {
             if !all.is_empty() {
                 all.feed(digester);
@@ -212,7 +211,7 @@ mod tests {
             }
             details.phone_verified = phone_verified;
             details.last_used = Moment::from_micros(id as u64);
-            details.phone_attestation.0 = proves_identity
+            details.phone_attestation = proves_identity
                 .map(|proves_identity| PhoneAttestation { proves_identity, ..Default::default() })
                 .map(Into::into);
 

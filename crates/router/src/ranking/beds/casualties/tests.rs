@@ -7,8 +7,8 @@ use crate::referrals::yielding::tests::{
 use ledger::Operation;
 use ledger::model::Triage::{Green, Red, Yellow};
 use ledger::model::{
-    AddedField, Capability, CapabilitySet, DeclaredCapability, FacilityCapabilities, FacilityId,
-    Level, Pathway, PathwayRule, PathwayTable, QueueRule, Routing, ServiceId, SuspensionReason,
+    Capability, CapabilitySet, DeclaredCapability, FacilityCapabilities, FacilityId, Level,
+    Pathway, PathwayRule, PathwayTable, QueueRule, Routing, ServiceId, SuspensionReason,
     SuspensionTarget,
 };
 use ledger::operations::{PutFacility, PutPolicy, Suspend};
@@ -23,7 +23,7 @@ fn equip(world: &mut World, hospital: u32, level: Level, capabilities: &[Capabil
     let declared = capabilities.iter().map(declare).collect();
     let mut profile = facility.profile.clone();
     profile.level = level;
-    profile.capabilities.0 = Some(Arc::new(FacilityCapabilities { declared, offsets: vec![] }));
+    profile.capabilities = Some(Arc::new(FacilityCapabilities { declared, offsets: vec![] }));
     let put = PutFacility { clues: facility.clues, aliases: vec![], profile, services: vec![] };
     world.apply_ok(Operation::PutFacility(put));
 }
@@ -36,13 +36,12 @@ fn define_pathway(world: &mut World) {
         limit_seconds: 3_600,
         fallback: CapabilitySet::default(),
         is_approved: true,
-        onset_limit_seconds: AddedField(None),
-        door_seconds: AddedField(None),
+        onset_limit_seconds: None,
+        door_seconds: None,
     };
     let (version, policy) = world.ledger.policy().expect("a policy");
     let mut policy = policy.clone();
-    policy.pathways.0 =
-        Some(Arc::new(PathwayTable { rules: vec![rule], ..PathwayTable::default() }));
+    policy.pathways = Some(Arc::new(PathwayTable { rules: vec![rule], ..PathwayTable::default() }));
     world.apply_ok(Operation::PutPolicy(PutPolicy { replaces: Some(version), policy }));
 }
 
@@ -52,7 +51,7 @@ fn most_capable_hospital_is_kept_for_the_worst_injured() {
         for capable in 0..3 {
             let mut world = departments(&[(1, 10), (4, 10), (8, 10)]);
             // The hospitals are so fast that no queue outweighs the match.
-            let queues = AddedField(Some(QueueRule::new(u8::MAX)));
+            let queues = Some(QueueRule::new(u8::MAX));
             world.replace_policy(Routing { queues, ..Routing::standard() });
             equip(&mut world, capable, level, capabilities);
             let levels = [[Green; 9].as_slice(), &[Yellow; 3], &[Red; 6]].concat();
@@ -78,7 +77,7 @@ fn no_casualty_travels_far_for_a_better_match() {
 fn long_queue_sends_casualties_to_the_other_hospital() {
     for (triage, expected) in [(Red, [0, 1, 0]), (Yellow, [1, 0, 1]), (Green, [1, 1, 1])] {
         let mut world = departments(&[(1, 10), (2, 10)]);
-        let queues = AddedField(Some(QueueRule::new(1)));
+        let queues = Some(QueueRule::new(1));
         world.replace_policy(Routing { queues, ..Routing::standard() });
         equip(&mut world, 0, Level::Third, NEUROSURGERY);
         open_incident(&mut world, &[triage; 3], None);

@@ -9,7 +9,7 @@ use crate::ranking::tests::oracle::exhaustive_scan;
 use crate::{ServiceIndex, find_passed_over, plan_initial_offers};
 use judge::Verdict;
 use ledger::Operation;
-use ledger::model::{AddedField, Author, ReferralId, Role, Triage};
+use ledger::model::{Author, ReferralId, Role, Triage};
 use ledger::operations::{InitialOffering, RequestReferral};
 use proptest::prelude::*;
 use proptest::sample::Index;
@@ -75,10 +75,10 @@ proptest! {
             need: case.query().need,
             triage: Some(case.triage),
             suggested: None,
-            known_at: AddedField(None),
+            known_at: None,
             initial_offering: InitialOffering::default(),
-            summary: AddedField(None),
-            allow_conflict: AddedField(None),
+            summary: None,
+            allow_conflict: None,
         };
 
         let index = ServiceIndex::build(&world.ledger);

@@ -9,9 +9,9 @@ use ledger::model::BedArea::{
     Burns, Emergency, General, Intensive, Intermediate, Labour, NeonatalIntensive, Newborn,
 };
 use ledger::model::{
-    AddedField, AgeClass, AgeGroup, BedArea, BedType, Capability, CapabilitySet,
-    DeclaredCapability, FacilityCapabilities, NeedKind, Pathway, PathwayRule, PathwayTable,
-    PatientTraits, Position, ServiceId, ServiceKind, Triage,
+    AgeClass, AgeGroup, BedArea, BedType, Capability, CapabilitySet, DeclaredCapability,
+    FacilityCapabilities, NeedKind, Pathway, PathwayRule, PathwayTable, PatientTraits, Position,
+    ServiceId, ServiceKind, Triage,
 };
 use ledger::operations::{ConfirmCapacity, PutFacility, PutPolicy, PutService};
 use proptest::prelude::*;
@@ -148,7 +148,7 @@ impl Case {
         };
 
         let mut query = Query::new(need(kind).with_traits(traits), 5);
-        query.need.pathway.0 = self.pathway;
+        query.need.pathway = self.pathway;
         query.requester.triage = Some(self.triage);
         query
     }
@@ -207,7 +207,7 @@ impl Hospital {
         let mut put = PutFacility::example(&format!("OCIMB{number:05}0"), services.collect());
         put.profile.position =
             Position { latitude_e6: 0, longitude_e6: self.kilometres * MICRODEGREES_PER_KM };
-        put.profile.capabilities.0 = Some(Arc::new(all));
+        put.profile.capabilities = Some(Arc::new(all));
         put
     }
 }
@@ -222,13 +222,13 @@ fn add_pathways(world: &mut World) {
         limit_seconds: 150 * 60,
         fallback: set(fallback),
         is_approved: true,
-        onset_limit_seconds: AddedField(None),
-        door_seconds: AddedField(Some(30 * 60)),
+        onset_limit_seconds: None,
+        door_seconds: Some(30 * 60),
     });
 
     let (version, policy) = world.ledger.policy().unwrap();
     let mut policy = policy.clone();
-    policy.pathways.0 =
+    policy.pathways =
         Some(Arc::new(PathwayTable { rules: rules.to_vec(), ..PathwayTable::default() }));
     world.apply_ok(Operation::PutPolicy(PutPolicy { replaces: Some(version), policy }));
 }
