@@ -4,18 +4,19 @@ use super::tidy::manifests;
 use std::collections::BTreeSet;
 
 /// Each crate, the project's crates that it may use, and the libraries that it must not use.
-const CRATE_DEPENDENCY_RULES: [(&str, &str, &str); 40] = [
+const CRATE_DEPENDENCY_RULES: [(&str, &str, &str); 41] = [
+    ("characters", "", "tokio tonic prost clap"),
     ("i18n", "", "tokio tonic prost clap"),
     ("errors", "i18n", "tokio tonic prost clap"),
     ("audit", "", "tokio tonic openraft sled chrono rand prost"),
-    ("geography", "", "tokio tonic prost chrono rand"),
+    ("geography", "characters", "tokio tonic prost chrono rand"),
     ("occupancy", "", "tokio tonic chrono rand"),
     ("ledger-derive", "", ""),
     ("ledger", "ledger-derive", "chrono tokio rand tracing serde_json prost openraft"),
     ("figures", "geography ledger", "tokio tonic openraft sled chrono rand"),
     ("calendar", "ledger", "tokio tonic openraft sled"),
     ("identity", "i18n ledger", "chrono tokio tonic openraft sled prost rand tracing"),
-    ("matching", "identity", "chrono tokio tonic openraft sled prost rand tracing"),
+    ("matching", "characters identity", "chrono tokio tonic openraft sled prost rand tracing"),
     ("auth", "i18n ledger", "tonic openraft sled clap prost lettre"),
     ("triage", "i18n ledger", "chrono tokio tonic openraft sled prost rand tracing serde"),
     ("router", "ledger", "chrono tokio tonic openraft sled prost"),
@@ -25,22 +26,30 @@ const CRATE_DEPENDENCY_RULES: [(&str, &str, &str); 40] = [
     ("blobstore", "auth i18n", "openraft sled tonic tokio clap"),
     ("backup", "blobstore errors i18n ledger replica store", "openraft sled tonic clap"),
     ("api-generated", "", "openraft sled tokio axum chrono"),
-    ("api", "api-generated errors i18n ledger triage", "openraft sled tokio axum chrono"),
-    ("notifications", "api auth calendar geography i18n ledger", "openraft sled clap tonic tokio"),
+    (
+        "api",
+        "api-generated characters errors i18n ledger triage",
+        "openraft sled tokio axum chrono",
+    ),
+    (
+        "notifications",
+        "api auth calendar characters geography i18n ledger",
+        "openraft sled clap tonic tokio",
+    ),
     ("workers", "api calendar ledger notifications replica router", "openraft sled tonic"),
     (
         "gateway",
-        "api audit auth blobstore calendar errors figures geography i18n identity input ledger \
-         matching notifications occupancy replica router workers",
+        "api audit auth blobstore calendar characters errors figures geography i18n identity \
+         input ledger matching notifications occupancy replica router workers",
         "openraft sled chrono-tz clap",
     ),
     ("configuration", "audit errors i18n occupancy", "tonic tokio openraft sled"),
     ("client", "api audit auth calendar configuration errors i18n ledger", "openraft sled clap"),
     ("api-columns", "api audit calendar i18n ledger", "tonic tokio clap comfy-table maud"),
-    ("output", "api api-columns calendar errors i18n identity ledger", "tonic tokio"),
+    ("output", "api api-columns calendar characters errors i18n identity ledger", "tonic tokio"),
     (
         "input",
-        "api api-columns audit calendar errors geography i18n identity ledger",
+        "api api-columns audit calendar characters errors geography i18n identity ledger",
         "openraft sled tokio",
     ),
     (
@@ -60,7 +69,7 @@ const CRATE_DEPENDENCY_RULES: [(&str, &str, &str); 40] = [
     ),
     (
         "agent",
-        "api auth calendar client errors i18n identity input ledger output",
+        "api auth calendar characters client errors i18n identity input ledger output",
         "openraft sled clap",
     ),
     (
@@ -83,8 +92,8 @@ const CRATE_DEPENDENCY_RULES: [(&str, &str, &str); 40] = [
     ),
     (
         "cupo",
-        "agent api audit auth bench calendar client configuration demo errors i18n identity input \
-         ledger node notifications output reminders replica router store",
+        "agent api audit auth bench calendar characters client configuration demo errors i18n \
+         identity input ledger node notifications output reminders replica router store",
         "openraft sled governor",
     ),
     (

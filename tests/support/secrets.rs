@@ -1,7 +1,6 @@
 //! Personal identifiers of fictitious people, and a scanner that finds them in any bytes.
 
 use identity::{Curp, Nss};
-use std::fmt::Write as _;
 use std::fs;
 use std::path::Path;
 
@@ -84,10 +83,7 @@ impl SecretScanner {
             secrets.add("a social security number", person.nss.as_bytes().into());
             // Skip the 8-byte header, which is the same in all fingerprint templates.
             let minutiae = &person.fingerprint[8..40];
-            let hexadecimal = minutiae.iter().fold(String::new(), |mut text, byte| {
-                write!(text, "{byte:02x}").expect("writing to a String cannot fail");
-                text
-            });
+            let hexadecimal = hex::encode(minutiae);
             let listed = format!("{minutiae:?}");
             secrets.add("a biometric", minutiae.into());
             secrets.add("a biometric", hexadecimal.into());

@@ -30,12 +30,11 @@ pub fn next_chain_head(head: &Hash, first: u64, last: u64, payload: &[u8]) -> Ha
 #[cfg(test)]
 mod tests {
     use super::{GENESIS, next_chain_head};
-    use crate::to_hex;
 
     #[test]
     fn chain_hash_matches_the_store_crate() {
         // The expected hash is the same as in the test in `store/src/journal/batch.rs`.
         let golden = "4fc466e16c62f00e9313d68689fe473017991d52e19b15cea86f2140fe4b0fc5";
-        assert_eq!(to_hex(&next_chain_head(&GENESIS, 1, 2, b"payload")), golden);
+        assert_eq!(hex::encode(next_chain_head(&GENESIS, 1, 2, b"payload")), golden);
     }
 }

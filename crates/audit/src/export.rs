@@ -13,7 +13,6 @@ use crate::head::{SignedHead, Signer};
 use crate::jurisdiction::Jurisdiction;
 use crate::limits::PEAKS_MAX;
 use crate::lines::{Reader, TextError, Writer};
-use crate::to_hex;
 use crate::tree::Frontier;
 use sha2::{Digest, Sha256};
 
@@ -81,15 +80,15 @@ impl Header {
         lines.line("node", self.node);
         lines.line("from", self.from);
         lines.line("to", self.to);
-        lines.line("key", to_hex(&self.public_key));
+        lines.line("key", hex::encode(self.public_key));
         lines.line("last", self.last_revision);
         lines.line("before.revision", self.base.revision);
-        lines.line("before.chain", to_hex(&self.base.chain_head));
+        lines.line("before.chain", hex::encode(self.base.chain_head));
         lines.line("before.events", self.base.event_count);
         lines.line("before.moment", self.base.moment);
         lines.line("before.batches", self.base.tree.size());
         for peak in self.base.tree.peaks() {
-            lines.line("before.peak", to_hex(peak));
+            lines.line("before.peak", hex::encode(peak));
         }
         lines.finish()
     }
@@ -139,7 +138,7 @@ impl Trailer {
     fn signed_text(batches: u64, header: &Hash) -> String {
         let mut lines = Writer::new(TRAILER_TITLE);
         lines.line("batches", batches);
-        lines.line("header", to_hex(header));
+        lines.line("header", hex::encode(header));
         lines.finish()
     }
 
@@ -183,7 +182,7 @@ pub fn append_head(out: &mut Vec<u8>, head: &SignedHead) {
 pub fn append_trailer(out: &mut Vec<u8>, header: &Header, batches: u64, signer: &Signer) {
     let hash = hash_of_header(header.text().as_bytes());
     let text = Trailer::signed_text(batches, &hash);
-    let signature = to_hex(&signer.sign_bytes(text.as_bytes()));
+    let signature = hex::encode(signer.sign_bytes(text.as_bytes()));
     let text = format!("{text}signature = {signature}\n");
     frame::write(out, Kind::End, &[text.as_bytes()]);
 }

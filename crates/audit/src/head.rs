@@ -3,7 +3,6 @@
 use crate::chain::Hash;
 use crate::jurisdiction::Jurisdiction;
 use crate::lines::{Reader, TextError, Writer};
-use crate::to_hex;
 use ed25519_dalek::{Signature, Signer as _, SigningKey, VerifyingKey};
 
 /// The state of a journal at one revision. Except for the node and its jurisdiction, it is the same
@@ -60,8 +59,8 @@ impl Head {
         lines.line("revision", self.revision);
         lines.line("batches", self.batches);
         lines.line("events", self.events);
-        lines.line("chain", to_hex(&self.chain));
-        lines.line("root", to_hex(&self.root));
+        lines.line("chain", hex::encode(self.chain));
+        lines.line("root", hex::encode(self.root));
         lines.line("moment", self.moment);
         lines.finish()
     }
@@ -92,8 +91,8 @@ impl SignedHead {
     /// Returns the head's text, followed by the key and the signature.
     #[must_use]
     pub fn text(&self) -> String {
-        let key = to_hex(&self.key);
-        let signature = to_hex(&self.signature);
+        let key = hex::encode(self.key);
+        let signature = hex::encode(self.signature);
         format!("{}key = {key}\nsignature = {signature}\n", self.head.text())
     }
 
@@ -150,7 +149,7 @@ impl Signer {
 impl std::fmt::Debug for Signer {
     /// Prints only the public key.
     fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        out.debug_tuple("Signer").field(&to_hex(&self.public_key())).finish()
+        out.debug_tuple("Signer").field(&hex::encode(self.public_key())).finish()
     }
 }
 

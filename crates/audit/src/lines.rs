@@ -58,7 +58,11 @@ impl<'a> Reader<'a> {
     }
 
     pub fn bytes<const N: usize>(&mut self, key: &'static str) -> Result<[u8; N], TextError> {
-        crate::from_hex(self.text(key)?).ok_or(TextError { key })
+        let text = self.text(key)?;
+        let mut bytes = [0; N];
+        hex::decode_to_slice(text, &mut bytes).or(Err(TextError { key }))?;
+        // A signed text has only one valid spelling.
+        (hex::encode(bytes) == text).then_some(bytes).ok_or(TextError { key })
     }
 
     /// Returns whether the next line has this key.

@@ -125,12 +125,9 @@ fn random_bytes<const N: usize>() -> Result<[u8; N], ArchiveError> {
 }
 
 fn parse_key(text: &str) -> Option<Zeroizing<[u8; KEY_BYTES]>> {
-    let mut digits = text.chars().map(|digit| digit.to_digit(16));
     let mut key = Zeroizing::new([0; KEY_BYTES]);
-    for byte in key.iter_mut() {
-        *byte = u8::try_from(digits.next()?? << 4 | digits.next()??).ok()?;
-    }
-    digits.next().is_none().then_some(key)
+    hex::decode_to_slice(text, &mut *key).ok()?;
+    Some(key)
 }
 
 #[cfg(test)]

@@ -71,7 +71,7 @@ impl FileCache {
     /// Stores a file, and evicts the oldest files as needed. Returns `None` if responses in
     /// progress leave no room for it.
     pub fn insert(&self, name: &str, bytes: Vec<u8>, now: Instant) -> Option<File> {
-        let hash = audit::to_hex(&Sha256::digest(&bytes)[..16]);
+        let hash = hex::encode(&Sha256::digest(&bytes)[..16]);
         let size = u32::try_from(bytes.len()).ok()?;
         let mut entries = self.entries();
         while entries.oldest().is_some_and(|file| file.expires <= now) {

@@ -19,7 +19,7 @@ pub fn of(resource: &Value) -> Option<String> {
     VERSIONED.contains(&resource["resourceType"].as_str()?).then(|| {
         let mut hash = Sha256::new();
         feed(&mut hash, "", resource);
-        audit::to_hex(&hash.finalize()[..8])
+        hex::encode(&hash.finalize()[..8])
     })
 }
 

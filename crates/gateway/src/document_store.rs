@@ -7,6 +7,7 @@ use crate::blocking::spawn_blocking;
 use crate::limits::{EXPIRED_DAYS_SWEPT, STORE_CALLS_MAX};
 use api::limits::FILE_PART_BYTES;
 use blobstore::Destination;
+use hex::FromHex;
 use i18n::Texts;
 use identity::limits::SEALED_FILE_BYTES_MAX;
 use ledger::limits::ATTACHMENT_RETENTION_SECONDS;
@@ -39,12 +40,12 @@ impl FileId {
     }
 
     fn marker(self) -> String {
-        format!("{UPLOADS}/{}", audit::to_hex(&self.0))
+        format!("{UPLOADS}/{}", hex::encode(self.0))
     }
 
     fn part(self, index: usize) -> String {
         let day = (u128::from_be_bytes(self.0) >> 64) as u64 / DAY_SECONDS;
-        format!("files-{day}/{}-{index}", audit::to_hex(&self.0))
+        format!("files-{day}/{}-{index}", hex::encode(self.0))
     }
 
     /// Encrypts a part. Its nonce is random, because a caller can repeat a part with other bytes.
@@ -167,7 +168,7 @@ impl DocumentStore {
     /// Returns the uploads that began before this time and have not ended.
     pub(crate) fn uploads_before(&self, seconds: u64) -> StoreResult<Vec<FileId>> {
         let names = self.destination.list(UPLOADS, "", &format!("{seconds:016x}"))?;
-        Ok(names.iter().filter_map(|name| audit::from_hex::<16>(name)).map(FileId).collect())
+        Ok(names.iter().filter_map(|name| <[u8; 16]>::from_hex(name).ok()).map(FileId).collect())
     }
 
     /// Deletes the files whose keys no ledger or backup has at this time. It goes by age alone, so

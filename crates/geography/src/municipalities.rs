@@ -59,18 +59,8 @@ impl Municipality {
 
 /// Returns the words of a name in lower case, without accents, punctuation or abbreviations.
 fn search_key(name: &str) -> String {
-    let letters = name.chars().flat_map(char::to_lowercase).filter_map(|letter| match letter {
-        'á' => Some('a'),
-        'é' => Some('e'),
-        'í' => Some('i'),
-        'ó' => Some('o'),
-        'ú' | 'ü' => Some('u'),
-        'ñ' => Some('n'),
-        '\u{300}'..='\u{36f}' => None,
-        _ => Some(if letter.is_alphanumeric() { letter } else { ' ' }),
-    });
-    let plain: String = letters.collect();
-    let words = plain.split_whitespace().map(|word| match word {
+    let plain = characters::folded_words(name);
+    let words = plain.iter().map(|word| match word.as_str() {
         "cd" => "ciudad",
         "gral" => "general",
         "sta" => "santa",

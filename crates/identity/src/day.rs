@@ -55,6 +55,21 @@ impl Day {
         Self::from_ymd(year, text[5..7].parse().ok()?, text[8..].parse().ok()?)
     }
 
+    /// Returns the age in whole years of a person born on this day, or `None` before their birth.
+    #[must_use]
+    pub fn age_on(self, today: Self) -> Option<u32> {
+        let (year, month, day) = self.year_month_day();
+        let (this_year, this_month, this_day) = today.year_month_day();
+        u32::try_from(this_year - year - i32::from((this_month, this_day) < (month, day))).ok()
+    }
+
+    /// Like [`Self::age_on`], with the latest date anywhere in Mexico. That is Quintana Roo's, an
+    /// hour ahead of Mexico City, so that no newborn's birth is in the future.
+    #[must_use]
+    pub fn age_at(self, now: ledger::model::Moment) -> Option<u32> {
+        self.age_on(ledger::model::Day::from_moment(now.plus_seconds(3_600)).into())
+    }
+
     /// Returns the year, month and day of the month.
     #[must_use]
     pub fn year_month_day(self) -> (i32, u8, u8) {

@@ -4,7 +4,6 @@ use crate::limits::KEY_BYTES;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde::Deserialize;
-use std::fmt::Write as _;
 use zeroize::{Zeroize, Zeroizing};
 
 /// The text of a secret as read from a file. It is zeroized on drop and never displayed.
@@ -32,9 +31,7 @@ impl SecretText {
 pub(crate) fn decode_key(text: &str) -> Option<Zeroizing<[u8; KEY_BYTES]>> {
     let mut key = Zeroizing::new([0; KEY_BYTES]);
     if text.len() == 2 * KEY_BYTES {
-        for (byte, pair) in key.iter_mut().zip(text.as_bytes().as_chunks::<2>().0) {
-            *byte = nibble(pair[0])? << 4 | nibble(pair[1])?;
-        }
+        hex::decode_to_slice(text, &mut *key).ok()?;
         return Some(key);
     }
     // Base64 of 32 bytes is always 44 characters long.
@@ -49,27 +46,9 @@ pub(crate) fn decode_key(text: &str) -> Option<Zeroizing<[u8; KEY_BYTES]>> {
     Some(key)
 }
 
-/// Encodes bytes as hexadecimal.
-pub(crate) fn to_hex(bytes: &[u8]) -> String {
-    let mut text = String::with_capacity(2 * bytes.len());
-    for byte in bytes {
-        write!(text, "{byte:02x}").expect("writing to a String cannot fail");
-    }
-    text
-}
-
 /// Returns the line number of a parse error. The rest of the error must not be shown, because it
 /// quotes the file's contents.
 pub(crate) fn error_line(text: &str, error: &toml::de::Error) -> usize {
     let offset = error.span().map_or(0, |span| span.start.min(text.len()));
     text.as_bytes()[..offset].iter().filter(|b| **b == b'\n').count() + 1
-}
-
-fn nibble(digit: u8) -> Option<u8> {
-    match digit {
-        b'0'..=b'9' => Some(digit - b'0'),
-        b'a'..=b'f' => Some(digit - b'a' + 10),
-        b'A'..=b'F' => Some(digit - b'A' + 10),
-        _ => None,
-    }
 }

@@ -1,6 +1,5 @@
 //! File helpers: size-limited reads, and writes with the appropriate permissions.
 
-use crate::table;
 use errors::LocalError;
 use i18n::{Texts, t};
 use std::fs;
@@ -8,6 +7,7 @@ use std::fs::OpenOptions;
 use std::io::{self, BufRead, Read, Write};
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::Path;
+use unicode_normalization::UnicodeNormalization;
 
 /// Reads a file, or stdin if the path is `-`.
 pub fn read_bytes(file: &Path, bytes_max: usize) -> Result<Vec<u8>, LocalError> {
@@ -30,16 +30,12 @@ fn read_limited(reader: impl Read, file: &Path, bytes_max: usize) -> Result<Vec<
 
 /// Reads a text file, or stdin if the path is `-`, detecting its encoding.
 pub fn read_text(file: &Path, bytes_max: usize) -> Result<String, LocalError> {
-    let text = match String::from_utf8(read_bytes(file, bytes_max)?) {
-        Ok(text) if !text.starts_with('\u{feff}') => text,
-        Ok(text) => table::encoding::decode(text.as_bytes()).into_owned(),
-        Err(other) => table::encoding::decode(other.as_bytes()).into_owned(),
-    };
-    if text.contains(char::REPLACEMENT_CHARACTER) {
-        Err(invalid_file_error(file, t!("cli-corrupt-characters").into()))
-    } else {
-        Ok(table::encoding::to_nfc(text))
+    let bytes = read_bytes(file, bytes_max)?;
+    let text = characters::decode(&bytes);
+    if characters::is_garbled(&text) {
+        return Err(invalid_file_error(file, t!("cli-corrupt-characters").into()));
     }
+    Ok(text.nfc().collect())
 }
 
 /// Reads a whole text file, or a single line from stdin so that typed input ends with Enter.

@@ -1,22 +1,16 @@
 //! Text normalisation for comparisons.
 
-use unicode_normalization::char::{decompose_canonical, is_combining_mark};
-
 /// Normalises text for comparison: converts to upper case, strips accents, and collapses separators
 /// to one space. `Núm. de  camas` becomes `NUM DE CAMAS`.
 #[must_use]
 pub fn normalize(text: &str) -> String {
     let mut normalized = String::with_capacity(text.len());
-    let mut add = |letter: char| {
+    for letter in characters::without_accents(text.chars()) {
         if letter.is_ascii_alphanumeric() {
             normalized.push(letter.to_ascii_uppercase());
-        } else if !is_combining_mark(letter) && !normalized.is_empty() && !normalized.ends_with(' ')
-        {
+        } else if !normalized.is_empty() && !normalized.ends_with(' ') {
             normalized.push(' ');
         }
-    };
-    for letter in text.chars() {
-        if letter.is_ascii() { add(letter) } else { decompose_canonical(letter, &mut add) }
     }
     normalized.truncate(normalized.trim_end().len());
     normalized

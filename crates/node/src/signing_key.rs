@@ -1,7 +1,7 @@
 //! A node's signing key, generated in its data directory or supplied in a file.
 
 use super::error::StartError;
-use audit::{Signer, from_hex, to_hex};
+use audit::Signer;
 use std::fs::{File, OpenOptions};
 use std::io::{self, Read, Write};
 use std::os::unix::fs::OpenOptionsExt;
@@ -38,7 +38,7 @@ pub(super) fn open(directory: &Path, configured: &Path) -> Result<Signer, StartE
 fn read(file: &Path) -> io::Result<Option<[u8; 32]>> {
     let mut text = String::new();
     File::open(file)?.take(FILE_BYTES_MAX).read_to_string(&mut text)?;
-    Ok(from_hex(text.trim_end()))
+    Ok(hex::FromHex::from_hex(text.trim_end()).ok())
 }
 
 /// Generates a key readable only by its owner. The file is renamed into place after it is synced.
@@ -48,7 +48,7 @@ fn generate(directory: &Path, file: &Path) -> io::Result<[u8; 32]> {
     let mut options = OpenOptions::new();
     options.write(true).create(true).truncate(true).mode(0o600);
     let mut output = options.open(&temporary)?;
-    writeln!(output, "{}", to_hex(&seed))?;
+    writeln!(output, "{}", hex::encode(seed))?;
     output.sync_all()?;
     std::fs::rename(&temporary, file)?;
     File::open(directory)?.sync_all()?;

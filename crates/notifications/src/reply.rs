@@ -1,6 +1,6 @@
 //! Parses what a patient answers by text.
 
-use crate::text::normalized_words;
+use characters::folded_words;
 use unicode_normalization::UnicodeNormalization;
 
 /// The signs that turn an answer into a question.
@@ -29,7 +29,7 @@ impl Reply {
             return None;
         }
 
-        let words = normalized_words(&text);
+        let words = folded_words(&text);
         let is_filler =
             |word: &str| ["la", "mi", "cita", "folio", "gracias", "por", "favor"].contains(&word);
         let text = words.into_iter().filter(|word| !is_filler(word)).collect::<Vec<_>>().join(" ");

@@ -148,7 +148,7 @@ mod tests {
         for establishment in COUNTRY.establishments() {
             hash.update(canonical_text(&establishment));
         }
-        let digest: String = hash.finalize().iter().map(|byte| format!("{byte:02x}")).collect();
+        let digest = hex::encode(hash.finalize());
         assert_eq!(digest, EXPECTED_COUNTRY_DIGEST, "the country of seed 1 changed");
         let larger = SyntheticCountry { facilities: 30_000, ..COUNTRY };
         assert_eq!(larger.establishment(2_999), COUNTRY.establishment(2_999));

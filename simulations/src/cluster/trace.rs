@@ -40,6 +40,6 @@ impl Trace {
     pub fn hash(&self) -> String {
         let written = self.hash_state.lock().unwrap_or_else(PoisonError::into_inner);
         let hash = written.0.clone().finalize();
-        hash[..8].iter().map(|byte| format!("{byte:02x}")).collect()
+        hex::encode(&hash[..8])
     }
 }

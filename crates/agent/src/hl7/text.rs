@@ -1,13 +1,12 @@
 //! Character sets and line ends.
 
-use encoding_rs::{Encoding, UTF_8, WINDOWS_1252};
+use encoding_rs::Encoding;
 
 /// Decodes a message, and makes CR the only end of a segment. Without a character set from the site
-/// file, the bytes decide between UTF-8 and Latin-1, because senders omit MSH-18 or get it wrong.
+/// file, the bytes decide, because senders omit MSH-18 or get it wrong.
 pub fn decode(bytes: &[u8], charset: Option<&'static Encoding>) -> (String, &'static Encoding) {
-    // A message that was truncated can end within a character.
-    let is_utf8 = || str::from_utf8(bytes).err().is_none_or(|error| error.error_len().is_none());
-    let charset = charset.unwrap_or_else(|| if is_utf8() { UTF_8 } else { WINDOWS_1252 });
+    // A message may have been truncated.
+    let charset = charset.unwrap_or_else(|| characters::detect_encoding(bytes, false));
     let (text, _) = charset.decode_with_bom_removal(bytes);
     // If segments end with CR, a lone LF is part of a field.
     let text = if text.trim_end().contains('\r') {

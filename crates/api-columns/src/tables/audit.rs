@@ -6,7 +6,7 @@ use crate::sheet;
 use api::names::last_segment;
 use api::v1;
 use api::v1::event::Happening;
-use audit::{Report, to_hex};
+use audit::Report;
 use i18n::t;
 
 sheet! {
@@ -23,8 +23,8 @@ sheet! {
         "revision" t!("column-head-revision") => values(|head| Cell::Number(head.revision));
         "batches" t!("column-head-batches") => values(|head| Cell::Count(head.batch_count));
         "events" t!("column-head-events") => values(|head| Cell::Count(head.event_count));
-        "root" t!("column-head-root") => values(|head| Cell::text(to_hex(&head.root)));
-        "key" t!("column-head-key") => values(|head| Cell::text(to_hex(&head.public_key)));
+        "root" t!("column-head-root") => values(|head| Cell::text(hex::encode(&head.root)));
+        "key" t!("column-head-key") => values(|head| Cell::text(hex::encode(&head.public_key)));
         "signed" t!("column-head-signed") =>
             response.map_or(Cell::Empty, |(_, is_valid)| Cell::Flag(is_valid));
         "problem" t!("column-head-problem") => response.map_or_else(Cell::text, |_| Cell::Empty);
@@ -42,8 +42,8 @@ sheet! {
         "batches" t!("column-proof-batches") => Cell::Count(head.batch_count);
         "bytes" t!("column-proof-bytes") => Cell::Count(32 * hashes as u64);
         "head_revision" t!("column-proof-head-revision") => Cell::Number(head.revision);
-        "root" t!("column-proof-root") => Cell::text(to_hex(&head.root));
-        "key" t!("column-proof-key") => Cell::text(to_hex(&head.public_key));
+        "root" t!("column-proof-root") => Cell::text(hex::encode(&head.root));
+        "key" t!("column-proof-key") => Cell::text(hex::encode(&head.public_key));
         "holds" t!("column-proof-holds") => Cell::Flag(is_valid);
     }
 }
@@ -61,8 +61,8 @@ sheet! {
         "last" t!("column-export-last") => Cell::Number(header.last_revision);
         "batches" t!("column-export-batches") => Cell::Count(report.batches);
         "events" t!("column-export-events") => Cell::Count(report.events);
-        "root" t!("column-export-root") => Cell::text(to_hex(&report.head.head.root));
-        "key" t!("column-export-key") => Cell::text(to_hex(&header.public_key));
+        "root" t!("column-export-root") => Cell::text(hex::encode(report.head.head.root));
+        "key" t!("column-export-key") => Cell::text(hex::encode(header.public_key));
     }
 }
 

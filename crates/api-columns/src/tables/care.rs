@@ -164,7 +164,7 @@ sheet! {
         "custodian" t!("care-column-custodian") => clues(it.custodian.as_ref());
         "readers" t!("care-column-readers") =>
             Cell::List(it.readers.iter().map(|it| clues(it.facility.as_ref())).collect());
-        "sha256" t!("care-column-hash") => Cell::Text(audit::to_hex(&it.sha256));
+        "sha256" t!("care-column-hash") => Cell::Text(hex::encode(&it.sha256));
     }
 }
 

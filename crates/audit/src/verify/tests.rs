@@ -228,7 +228,7 @@ fn header_change_is_detected_by_the_trailer() {
 #[test]
 fn empty_tree_root_is_hash_of_empty_string() {
     let empty_hash = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
-    assert_eq!(crate::to_hex(&Frontier::default().root()), empty_hash);
+    assert_eq!(hex::encode(Frontier::default().root()), empty_hash);
 }
 
 proptest! {

@@ -50,7 +50,7 @@ pub fn run(common: &GlobalOptions, options: &CheckArgs) -> Result<Exit, CommandE
     let rows: Vec<_> = config.values.iter().map(config_value).collect();
     let language = process::current();
     common.printer().print_table(&CONFIG_VALUE, &rows)?;
-    let fingerprint = audit::to_hex(&config.cluster.fingerprint());
+    let fingerprint = hex::encode(config.cluster.fingerprint());
     print_stderr(&t!(language, "notice-configuration-valid", fingerprint));
     Ok(Exit::Success)
 }
@@ -61,7 +61,7 @@ pub fn run(common: &GlobalOptions, options: &CheckArgs) -> Result<Exit, CommandE
 /// Fails if the configuration or the data directory is invalid.
 pub fn adopt_cluster_file(files: &NodeFiles) -> Result<Exit, CommandError> {
     let config = read(files)?;
-    let fingerprint = audit::to_hex(&config.cluster.fingerprint());
+    let fingerprint = hex::encode(config.cluster.fingerprint());
     let node = config.node.node;
     let notice = if node::adopt_cluster_config(&config)? {
         t!("notice-node-accepts-changes", node, fingerprint)

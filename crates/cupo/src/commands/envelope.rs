@@ -120,7 +120,7 @@ sheet! {
     /// a file and not sent to the cluster.
     SEALED sealed_row(name: &str, sha256: &[u8], revision: Option<u64>) {
         "name" t!("column-sealed-name") => Cell::text(name);
-        "sha256" t!("column-sealed-sha256") => Cell::Text(audit::to_hex(sha256));
+        "sha256" t!("column-sealed-sha256") => Cell::Text(hex::encode(sha256));
         "revision" t!("column-sealed-revision") => revision.map_or(Cell::Empty, Cell::Number);
     }
 }

@@ -100,7 +100,7 @@ fn resource(event: &v1::Event, language: Language) -> Value {
         None => json!({ "display": "cupo" }),
     };
     // One command can cause several events, so the revision alone is not unique.
-    let hash = audit::to_hex(&Sha256::digest(event.encode_to_vec())[..6]);
+    let hash = hex::encode(&Sha256::digest(event.encode_to_vec())[..6]);
     // DICOM's codes for "Application Activity" and "Patient Record".
     let dicom_type = if person.is_empty() { "110100" } else { "110110" };
     json!({

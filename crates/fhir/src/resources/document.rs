@@ -13,6 +13,7 @@ use crate::terminology::{
 };
 use api::names::NameField;
 use api::v1;
+use hex::FromHex;
 use i18n::t;
 use serde_json::{Value, json};
 use uuid::Uuid;
@@ -98,10 +99,12 @@ pub async fn create(context: &Context) -> Result<Value> {
     let kind = code_in(&body["type"], &DOCUMENT_KIND.url())
         .ok_or_else(|| Error::required(field, &DOCUMENT_KIND.expected()))?;
     let kind = DOCUMENT_KIND.parse(field, kind)?;
-    let hash = identifier_in(body, HASH).and_then(audit::from_hex::<32>).ok_or_else(|| {
-        let expected = format!("{}|[0-9a-f]{{64}}", identifier_system(HASH));
-        Error::required("DocumentReference.identifier", &expected)
-    })?;
+    let hash = identifier_in(body, HASH)
+        .and_then(|text| <[u8; 32]>::from_hex(text).ok())
+        .ok_or_else(|| {
+            let expected = format!("{}|[0-9a-f]{{64}}", identifier_system(HASH));
+            Error::required("DocumentReference.identifier", &expected)
+        })?;
     let date = body["content"][0]["attachment"]["creation"]
         .as_str()
         .and_then(|date| date.split('T').next())
@@ -132,7 +135,7 @@ pub async fn find_created(context: &Context, id: u64) -> Result<Option<Value>> {
     };
     // A corrected document may keep its identifier, and is no retry of the first version.
     let hash = identifier_in(&context.body, HASH).unwrap_or_default();
-    let is_same = hash.eq_ignore_ascii_case(&audit::to_hex(&document.sha256));
+    let is_same = hash.eq_ignore_ascii_case(&hex::encode(&document.sha256));
     Ok(is_same.then(|| resource(context, document)))
 }
 
@@ -151,7 +154,7 @@ pub async fn update(context: &Context) -> Result<Value> {
 
 fn resource(context: &Context, document: &v1::Document) -> Value {
     let person = ids::person_id(&document.person).unwrap_or_default();
-    let hash = audit::to_hex(&document.sha256);
+    let hash = hex::encode(&document.sha256);
     json!({
         "resourceType": "DocumentReference",
         "id": format!("{person}.{}", number(document)),

@@ -113,7 +113,7 @@ async fn search(
     let read = move || replica.audit_trail_events(trail, last, after.as_ref(), limit);
     let page = spawn_blocking(read).await.map_err(|_| ErrorReason::Stopping)??;
     let view = gateway.replica.view();
-    let next = page.next.map(|token| audit::to_hex(&token.to_bytes()));
+    let next = page.next.map(|token| hex::encode(token.to_bytes()));
     Ok(v1::SearchEventsResponse {
         events: page
             .events
@@ -147,7 +147,7 @@ async fn who_saw(
         move || replica.person_events(person_ids[0], &person_ids[1..], after.as_ref(), limit);
     let page = spawn_blocking(read).await.map_err(|_| ErrorReason::Stopping)??;
     let view = gateway.replica.view();
-    let next = page.next.map(|token| audit::to_hex(&token.to_bytes()));
+    let next = page.next.map(|token| hex::encode(token.to_bytes()));
     Ok(v1::WhoSawResponse {
         events: page
             .events

@@ -391,7 +391,7 @@ pub(super) fn status_response(gateway: &GatewayState) -> v1::GetStatusResponse {
         metrics.insert("history.revision".to_owned(), revision.0.to_string());
     }
     if let Some(attestation) = &gateway.settings.attestation {
-        let key = audit::to_hex(&attestation.signer.public_key());
+        let key = hex::encode(attestation.signer.public_key());
         metrics.insert("signing.key".to_owned(), key);
         metrics.insert("jurisdiction".to_owned(), attestation.jurisdiction.to_string());
     }

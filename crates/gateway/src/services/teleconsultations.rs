@@ -146,7 +146,7 @@ fn video_link(
     // All slots of a long visit share the room of the first.
     let first = *view.visit_bookings_in_service(specialist).first()?;
     let hash = Sha256::digest([contact.salt, first.0].map(u64::to_be_bytes).concat());
-    let room = audit::to_hex(&hash[..12]);
+    let room = hex::encode(&hash[..12]);
     let link = contact.link.replace(schedule::ROOM_PLACEHOLDER, &room);
     let Some(jitsi) = &gateway.settings.jitsi else { return Some(link) };
     let (_, service) = view.service_of(view.commitment(specialist)?.place)?;

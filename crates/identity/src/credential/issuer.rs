@@ -3,7 +3,7 @@
 use super::{ContentKind, Credential, ExpiryTimeZone, SignedCredential, SignedMessage};
 use crate::error::{IssueError, SigningKeyError};
 use crate::key_id::KeyId;
-use crate::key_text::{SecretText, error_line, to_hex};
+use crate::key_text::{SecretText, error_line};
 use crate::limits::{KEY_BYTES, KEY_FILE_BYTES_MAX};
 use crate::random_bytes::RandomBytes;
 use ed25519_dalek::{SigningKey, VerifyingKey};
@@ -46,7 +46,7 @@ impl Issuer {
     /// Returns the contents of the secret key file.
     #[must_use]
     pub fn to_text(&self) -> Zeroizing<String> {
-        let secret = Zeroizing::new(to_hex(self.key.as_bytes()));
+        let secret = Zeroizing::new(hex::encode(self.key.as_bytes()));
         Zeroizing::new(format!("secret = \"{}\"\n", *secret))
     }
 

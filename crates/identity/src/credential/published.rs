@@ -4,7 +4,7 @@ use super::Issuer;
 use crate::day::Day;
 use crate::error::PublishedKeysError;
 use crate::key_id::KeyId;
-use crate::key_text::{decode_key, error_line, to_hex};
+use crate::key_text::{decode_key, error_line};
 use crate::limits::{KEY_FILE_BYTES_MAX, PUBLISHED_KEYS_MAX};
 use ed25519_dalek::VerifyingKey;
 use serde::Deserialize;
@@ -138,7 +138,7 @@ impl PublishedKeys {
     pub fn to_text(&self) -> String {
         let mut text = String::new();
         for (id, PublishedKey { key, signs_from, signs_until, honoured_until }) in &self.keys {
-            let public = to_hex(key.as_bytes());
+            let public = hex::encode(key.as_bytes());
             write!(
                 text,
                 "# {id}\n[[key]]\npublic = \"{public}\"\nfrom = \"{signs_from}\"\n\

@@ -3,7 +3,6 @@
 use super::*;
 use crate::credential::revocation::RevocationList;
 use crate::error::{IssueError, PublishedKeysError, VerifyError};
-use crate::key_text::to_hex;
 use crate::random_bytes::RandomBytes;
 use proptest::prelude::*;
 
@@ -81,7 +80,7 @@ fn mexico_expiry_covers_the_last_evening_in_tijuana() {
 fn credential_encoding_is_stable() {
     let signed = signed_credential();
     assert_eq!(
-        to_hex(signed.as_bytes()),
+        hex::encode(signed.as_bytes()),
         concat!(
             "d28449a20127044434750f98a05821a3041a7cac2980061a69dc3200075200112233445566778899",
             "aabbccddeeff00015840b3888d914feda03df2dde6ec282f9ddfa6cbbf63f25db5ebd4c7512c32ea",

@@ -3,7 +3,7 @@
 
 use super::suite;
 use crate::error::FacilityKeyError;
-use crate::key_text::{SecretText, decode_key, error_line, to_hex};
+use crate::key_text::{SecretText, decode_key, error_line};
 use crate::limits::{KEY_BYTES, KEY_FILE_BYTES_MAX};
 use crate::random_bytes::RandomBytes;
 use ledger::model::{Clues, Fingerprint};
@@ -67,7 +67,7 @@ impl FacilityKey {
     /// Returns the contents of the secret key file.
     #[must_use]
     pub fn to_text(&self) -> Zeroizing<String> {
-        let secret = Zeroizing::new(to_hex(&self.secret[..]));
+        let secret = Zeroizing::new(hex::encode(&self.secret[..]));
         let facility = self.public.facility;
         Zeroizing::new(format!("facility = \"{facility}\"\nsecret = \"{}\"\n", *secret))
     }
@@ -108,7 +108,7 @@ impl FacilityPublicKey {
     #[must_use]
     pub fn to_text(&self) -> String {
         let facility = self.facility;
-        let public = to_hex(&self.key);
+        let public = hex::encode(self.key);
         let fingerprint = self.fingerprint();
         format!(
             "facility = \"{facility}\"\npublic = \"{public}\"\nfingerprint = \"{fingerprint}\"\n"

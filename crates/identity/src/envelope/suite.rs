@@ -104,7 +104,7 @@ pub(super) fn decrypt(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::key_text::{decode_key, to_hex};
+    use crate::key_text::decode_key;
 
     /// Checks against the test vector in RFC 9180, appendix A.2.1: the base-mode setup and its
     /// first encryption.
@@ -121,10 +121,13 @@ mod tests {
         let plaintext = b"Beauty is truth, truth beauty";
 
         let (private, actual) = derive_key_pair(&RandomBytes::new(key(receiver_seed)));
-        assert_eq!(to_hex(&actual), public);
+        assert_eq!(hex::encode(actual), public);
         let wrapped = wrap(&actual, info, b"Count-0", plaintext, RandomBytes::new(key(seed)));
         let (actual, content) = wrapped.expect("a valid key");
-        assert_eq!((to_hex(&actual), to_hex(&content)), (encapsulated.into(), sealed.into()));
+        assert_eq!(
+            (hex::encode(actual), hex::encode(&content)),
+            (encapsulated.into(), sealed.into())
+        );
         let opened = unwrap(&private, &actual, info, b"Count-0", &content);
         assert_eq!(opened.as_deref().map(Vec::as_slice), Some(&plaintext[..]));
         assert_eq!(unwrap(&private, &actual, info, b"Count-1", &content), None);

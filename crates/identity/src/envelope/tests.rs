@@ -2,7 +2,6 @@
 
 use super::*;
 use crate::error::FacilityKeyError;
-use crate::key_text::to_hex;
 use proptest::prelude::*;
 use std::num::NonZeroU128;
 use std::sync::LazyLock;
@@ -42,7 +41,7 @@ fn sealed_envelope() -> Envelope {
 fn envelope_encoding_is_stable() {
     let sealed = sealed_envelope();
     assert_eq!(
-        to_hex(&sealed.to_bytes()),
+        hex::encode(sealed.to_bytes()),
         concat!(
             "8501487e243af080b7c5765820693658254630f73ad8da78fb331bf976cd42f90e0e9c9e83f40c51",
             "072a6f74175830f159b482e1e808040d5b2e53a3dc33902f80adf8d3596c2fb81c9ecaa7c32e380c",
@@ -50,7 +49,7 @@ fn envelope_encoding_is_stable() {
         )
     );
     assert_eq!(
-        to_hex(&sealed.hash()),
+        hex::encode(sealed.hash()),
         "de3c5e189851ccf656110a3699609f74e11f7c568b6278afc7c1440cbd2b7f8b"
     );
     let read = Envelope::from_bytes(&sealed.to_bytes()).expect("parse the envelope");
@@ -112,7 +111,7 @@ fn plaintext_and_secrets_are_not_exposed() {
     let bytes = sealed_envelope().to_bytes();
     assert!(!bytes.windows(6).any(|window| window == b"a name"));
     let output = format!("{:?} {:?} {:?}", sealed_envelope(), key(1), random_bytes());
-    assert!(!output.contains(&to_hex(key(1).as_bytes())[..8]), "{output}");
+    assert!(!output.contains(&hex::encode(key(1).as_bytes())[..8]), "{output}");
 }
 
 #[test]

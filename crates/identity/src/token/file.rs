@@ -1,7 +1,7 @@
 //! The identity key file: parsed, edited during a rotation, and written back.
 
 use crate::error::KeysError;
-use crate::key_text::{SecretText, error_line, to_hex};
+use crate::key_text::{SecretText, error_line};
 use crate::limits::{KEY_BYTES, KEY_FILE_BYTES_MAX, KEY_VERSIONS_MAX};
 use crate::random_bytes::RandomBytes;
 use serde::Deserialize;
@@ -130,7 +130,7 @@ impl KeyFile {
         text.push_str(&format!("current = {}\n", self.current));
         for (version, secret) in &self.secrets {
             text.push_str(&format!("\n[[key]]\nversion = {version}\nsecret = \""));
-            text.push_str(&Zeroizing::new(to_hex(&secret[..])));
+            text.push_str(&Zeroizing::new(hex::encode(&secret[..])));
             text.push_str("\"\n");
         }
         text
@@ -153,7 +153,7 @@ mod tests {
     }
 
     fn first_file() -> KeyFile {
-        let secret = to_hex(secret(1).as_bytes());
+        let secret = hex::encode(secret(1).as_bytes());
         KeyFile::parse(&format!("current = 1\n[[key]]\nversion = 1\nsecret = \"{secret}\""))
             .unwrap()
     }

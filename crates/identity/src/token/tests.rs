@@ -2,7 +2,6 @@
 
 use super::*;
 use crate::curp::Curp;
-use crate::key_text::to_hex;
 use crate::nss::Nss;
 use crate::temporary::{TemporaryId, TemporaryKind};
 use ledger::model::Clues;
@@ -125,7 +124,7 @@ fn tokens_match_reference_vectors() {
     ];
     for (identifier, (one, two)) in identifiers().iter().zip(expected) {
         let all = keys.all_tokens(identifier);
-        let shown: Vec<_> = all.iter().map(|t| (t.version, to_hex(&t.bytes))).collect();
+        let shown: Vec<_> = all.iter().map(|t| (t.version, hex::encode(t.bytes))).collect();
         assert_eq!(shown, [(2, two.to_string()), (1, one.to_string())], "{identifier:?}");
         assert_eq!(keys.current_token(identifier), all[1]);
     }

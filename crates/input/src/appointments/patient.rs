@@ -81,7 +81,7 @@ impl BirthDates {
     fn read(&self, row: &Row<'_>, curp: &str, remarks: &mut Vec<Texts<String>>) -> Option<Day> {
         let text = row.get(Column::BirthDate);
         let is_possible =
-            |date: &Day| *date <= self.today && date.plus(AGE_YEARS_MAX * 365) >= Some(self.today);
+            |date: &Day| date.age_on(self.today).is_some_and(|age| age <= AGE_YEARS_MAX);
         let readings = birth_readings(text);
 
         let encoded = Curp::parse(curp).ok().map(|curp| curp.birth_date());

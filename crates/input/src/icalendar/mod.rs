@@ -17,7 +17,7 @@ mod tests;
 pub use error::CalendarError;
 pub use limits::CALENDAR_BYTES_MAX;
 
-use crate::table::{Warnings, encoding};
+use crate::table::Warnings;
 use api::Order as _;
 use api::v1;
 use calendar::{DAY_MINUTES, LocalDate, Zone};
@@ -68,7 +68,7 @@ pub fn read_absences(
     } else if let Some(until) = window.until.filter(|until| *until < window.today) {
         return Err(CalendarError(t!("icalendar-until-is-past", until)));
     }
-    let file = syntax::parse(&encoding::decode(bytes))?;
+    let file = syntax::parse(&characters::decode(bytes))?;
     let since = Day(window.today.day_number().0.saturating_sub(1));
     let until = window.until.map(LocalDate::day_number);
     let mut expander = Expander::new(&file, window.zone, since, until, warnings);

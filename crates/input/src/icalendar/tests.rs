@@ -227,7 +227,7 @@ fn deleted_occurrence_is_removed_however_it_is_written() {
 #[test]
 fn encodings_line_ends_and_folds_do_not_matter() {
     let text = calendar("DTSTART:202703| 10T090000|DURATION:PT1H|LOCATION:Clínica");
-    let utf16 = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let utf16 = format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect();
     let latin1 = text.chars().map(|letter| letter as u8).collect();
     let texts = [
         text.replace("\r\n", "\n"),

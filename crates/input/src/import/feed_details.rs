@@ -64,9 +64,8 @@ fn birth_date(text: &str, curp: &str) -> Option<Day> {
     let text = text.split([' ', 'T']).next()?;
     let parts: Vec<String> = text.rsplit('/').map(|part| format!("{part:0>2}")).collect();
     let day = Day::parse(&parts.join("-"))?;
-    let today = Day::from(ledger::model::Day::from_moment(api_columns::tables::now()));
-    let is_plausible = day.0 <= today.0
-        && today.year_month_day().0 - day.year_month_day().0 <= api::AGE_YEARS_MAX as i32;
+    let age = day.age_at(api_columns::tables::now());
+    let is_plausible = age.is_some_and(|age| age <= api::AGE_YEARS_MAX);
     let agrees = Curp::parse(curp).ok().is_none_or(|curp| curp.birth_date().0 == day.0);
     (is_plausible && agrees).then_some(day)
 }

@@ -1,12 +1,12 @@
 //! Loads all the lines of a small file, for a reader that needs the whole of it to understand one
 //! row.
 
-use super::encoding::decode;
 use super::error::TableError;
 use super::format::CellFormat;
 use super::limits::{GRID_BYTES_MAX, GRID_LINES_MAX};
 use super::sheet::{self, Workbook};
 use super::{TableLine, Warnings, check_uncompressed, lines};
+use characters::decode;
 use csv::StringRecord;
 use i18n::t;
 use std::ops::ControlFlow;

@@ -259,7 +259,7 @@ impl<C: Column> Heading<C> {
             } else {
                 clean(cell)
             };
-            if text.contains(char::REPLACEMENT_CHARACTER) {
+            if characters::is_garbled(&text) {
                 return Err(RowError::UndecodableCell {
                     column: column.heading(),
                     text: excerpt(&text),

@@ -3,7 +3,6 @@
 use super::error::TableError;
 use super::limits::{LINE_BYTES_MAX, TABLE_BYTES_MAX, expanded_bytes_max};
 use super::sheet::is_workbook;
-use crate::table::encoding::is_json;
 use flate2::read::MultiGzDecoder;
 use std::io::Read;
 
@@ -78,6 +77,12 @@ fn read_lines(
             .rposition(is_line_end)
             .map_or(line_start, |at| previous_len + at + 1);
     }
+}
+
+/// Whether a file starts like a JSON array or object.
+#[must_use]
+pub fn is_json(bytes: &[u8]) -> bool {
+    characters::decode(&bytes[..bytes.len().min(1_024)]).trim_start().starts_with(['[', '{'])
 }
 
 #[cfg(test)]

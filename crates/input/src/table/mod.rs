@@ -1,5 +1,5 @@
 //! Reads user-supplied tables as exported by spreadsheets, databases and scripts: workbooks, and
-//! text in any common encoding with any common separator.
+//! text with any common separator.
 //!
 //! [`load`] loads a file's bytes and [`read`] iterates over its rows. A [`Column`] type defines the
 //! table's columns; the caller interprets the cells.
@@ -10,7 +10,6 @@
 
 mod archive;
 pub(crate) mod cell;
-pub mod encoding;
 pub(crate) mod error;
 pub(crate) mod format;
 pub(crate) mod grid;
@@ -30,10 +29,10 @@ mod tests;
 pub use error::{LineErrors, RowError, TableError};
 pub use heading::{Column, Row};
 pub use limits::{LINE_BYTES_MAX, TABLE_BYTES_MAX};
-pub use load::{load, load_table_or_json};
+pub use load::{is_json, load, load_table_or_json};
 pub use warnings::Warnings;
 
-use crate::table::encoding::decode;
+use characters::decode;
 use csv::StringRecord;
 use format::CellFormat;
 use search::HeadingSearch;

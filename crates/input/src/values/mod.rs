@@ -164,8 +164,7 @@ pub fn parse_curp(text: &str) -> Result<String, ValueError> {
 
 /// Parses a public key of 64 hexadecimal digits.
 pub fn parse_public_key(text: &str) -> Result<[u8; 32], ValueError> {
-    audit::from_hex(&text.to_ascii_lowercase())
-        .ok_or_else(|| invalid(t!("input-public-key-64-hexadecimal")))
+    hex::FromHex::from_hex(text).map_err(|_| invalid(t!("input-public-key-64-hexadecimal")))
 }
 
 /// Parses a jurisdiction such as `MX`.

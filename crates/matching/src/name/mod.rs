@@ -8,9 +8,6 @@ pub(crate) use align::{Alignment, align};
 pub(crate) use vocabulary::Frequency;
 pub(crate) use word::{Likeness, Word};
 
-use unicode_normalization::UnicodeNormalization;
-use unicode_normalization::char::is_combining_mark;
-
 /// The most words that are compared, which bounds the time of a comparison.
 const WORDS_MAX: usize = 12;
 
@@ -96,9 +93,5 @@ impl Name {
 
 /// Returns the words of a text, in lower case and without accents. "D'Alba" is one word.
 fn split(text: &str) -> Vec<String> {
-    let letters = text.nfd().filter(|it| !is_combining_mark(*it) && !"'’´`".contains(*it));
-    let folded: String = letters.flat_map(char::to_lowercase).collect();
-
-    let words = folded.split(|letter: char| !letter.is_alphanumeric());
-    words.filter(|word| !word.is_empty()).map(str::to_owned).collect()
+    characters::folded_words(&text.replace(['\'', '’', '´', '`'], ""))
 }

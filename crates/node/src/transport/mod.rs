@@ -34,7 +34,7 @@ impl PeerIdentity {
     /// Returns the identity of a node of this cluster.
     #[must_use]
     pub fn new(cluster: &Cluster, node: u64) -> Self {
-        let fingerprint = audit::to_hex(&cluster.fingerprint());
+        let fingerprint = hex::encode(cluster.fingerprint());
         Self { cluster: format!("{:032x}", cluster.id()), fingerprint, node }
     }
 

@@ -98,7 +98,8 @@ impl PeerServer {
         if caller.from == *node {
             return Err(format!("the caller has this node's own id, {node}"));
         }
-        audit::from_hex(&caller.fingerprint).ok_or_else(|| PeerError::ConfigMismatch.to_string())
+        hex::FromHex::from_hex(&caller.fingerprint)
+            .map_err(|_| PeerError::ConfigMismatch.to_string())
     }
 
     /// Handles a peer's call. It always responds, even on timeout (with an empty outcome), because

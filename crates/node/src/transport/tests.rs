@@ -21,7 +21,7 @@ use tokio_util::sync::CancellationToken;
 const FINGERPRINT: [u8; 32] = [7; 32];
 
 fn peer_identity(node: u64) -> PeerIdentity {
-    let fingerprint = audit::to_hex(&FINGERPRINT);
+    let fingerprint = hex::encode(FINGERPRINT);
     PeerIdentity { cluster: format!("{:032x}", 5), fingerprint, node }
 }
 

@@ -50,7 +50,7 @@ impl WhatsApp {
 
     fn signature(&self, body: &[u8]) -> String {
         let tag = hmac::sign(&self.app_secret, body);
-        tag.as_ref().iter().fold("sha256=".to_owned(), |text, byte| format!("{text}{byte:02x}"))
+        format!("sha256={}", hex::encode(tag))
     }
 }
 

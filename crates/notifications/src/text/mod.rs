@@ -12,8 +12,6 @@ use crate::visit::{AttendanceMode, VisitDetails, VisitStatus};
 use calendar::rfc3339;
 use i18n::{Arguments, Language, Localize, Message, t};
 use ledger::model::{Moment, Topic};
-use unicode_normalization::UnicodeNormalization;
-use unicode_normalization::char::is_combining_mark;
 
 /// The message templates. In their texts, `{when}` is the day, time and number of the visit,
 /// `{was}` is the day, time and number that the patient knew before, and `{how}` says how and
@@ -213,13 +211,4 @@ pub fn call_prompt(telephone: &str, language: Language) -> String {
         "" => t!(language, "reminder-call-clinic").to_owned(),
         _ => t!(language, "reminder-call-telephone", telephone),
     }
-}
-
-/// Returns a text's words in lower case, without accents or punctuation.
-#[must_use]
-pub fn normalized_words(text: &str) -> Vec<String> {
-    let letters = text.nfd().filter(|letter| !is_combining_mark(*letter));
-    let folded: String = letters.flat_map(char::to_lowercase).collect();
-    let words = folded.split(|letter: char| !letter.is_alphanumeric());
-    words.filter(|word| !word.is_empty()).map(str::to_owned).collect()
 }

@@ -1,7 +1,7 @@
 //! Tells a patient which facility to go to, in words that may appear on a lock screen.
 
 use crate::limits::PLACE_CHARS_MAX;
-use crate::text::normalized_words;
+use characters::folded_words;
 use i18n::{Language, t};
 use ledger::model::{FacilityProfile, Position};
 
@@ -224,7 +224,7 @@ fn is_discreet(text: &str) -> bool {
 
 /// Returns a text's normalised words, each between two spaces.
 fn search_key(text: &str) -> String {
-    format!(" {} ", normalized_words(text).join(" "))
+    format!(" {} ", folded_words(text).join(" "))
 }
 
 fn has_any_word(key: &str, words: &[&str]) -> bool {

@@ -1,9 +1,10 @@
 //! The length, alphabet and content of every message.
 
 use super::{Announcement, Patient, Pickup, Reservation, ResultNews, Wording, Writer};
-use crate::text::{Place, is_gsm7, normalized_words, segment_count, to_gsm7};
+use crate::text::{Place, is_gsm7, segment_count, to_gsm7};
 use crate::visit::AttendanceMode::{AtSpecialist, Clinic, Telephone, Video, VideoAtUnit};
 use calendar::{Zone, rfc3339};
+use characters::folded_words;
 use i18n::{Language, Message};
 use ledger::model::{Medium, Topic};
 use serde_json::Value;
@@ -242,11 +243,11 @@ fn every_published_facility_gets_a_discreet_place() {
         concealed += usize::from(!place.is_identified());
         let town = geography::municipality_name(facility.profile.municipality);
         let expected = if place.is_identified() { place.name } else { town.expect(row) };
-        let last_word = normalized_words(&to_gsm7(expected)).pop().expect(row);
+        let last_word = folded_words(&to_gsm7(expected)).pop().expect(row);
         for topic in [Topic::Booked, Topic::Offer, Topic::Moved] {
             let text = writer.appointment(&Announcement { place, ..announcement(topic) }).text;
             let (_, directions) = text.split_once("Lugar: ").expect(&text);
-            assert!(normalized_words(directions).contains(&last_word), "{expected}: {text}");
+            assert!(folded_words(directions).contains(&last_word), "{expected}: {text}");
             assert!(place.is_identified() || directions.contains("GPS "), "{text}");
             assert!(segment_count(&text) <= 2, "{text}");
         }

@@ -114,32 +114,16 @@ pub fn text_width_um(text: &str, size: u32, is_bold: bool) -> u32 {
         if let Some((.., width)) = SYMBOLS.iter().find(|(candidate, ..)| *candidate == character) {
             return u64::from(*width);
         }
-        let index = (strip_accent(character) as usize).checked_sub(32);
+        let index = ascii_of_same_width(character).and_then(|it| (it as usize).checked_sub(32));
         u64::from(index.and_then(|index| widths.get(index)).copied().unwrap_or(FALLBACK_WIDTH))
     };
     let thousandths: u64 = text.chars().map(width_of).sum();
     u32::try_from(thousandths * u64::from(size) / 1_000).unwrap_or(u32::MAX)
 }
 
-/// Strips the accent from a letter. Some punctuation maps to an ASCII character of similar width.
-const fn strip_accent(character: char) -> char {
-    match character {
-        'À'..='Å' => 'A',
-        'Ç' => 'C',
-        'È'..='Ë' => 'E',
-        'Ì'..='Ï' => 'I',
-        'Ñ' => 'N',
-        'Ò'..='Ö' => 'O',
-        'Ù'..='Ü' => 'U',
-        'Ý' => 'Y',
-        'à'..='å' => 'a',
-        'ç' => 'c',
-        'è'..='ë' => 'e',
-        'ì'..='ï' => 'i',
-        'ñ' => 'n',
-        'ò'..='ö' => 'o',
-        'ù'..='ü' => 'u',
-        'ý' | 'ÿ' => 'y',
+/// Returns an ASCII character of about the same width, if there is one.
+fn ascii_of_same_width(character: char) -> Option<char> {
+    let similar = match character {
         '¡' => 'f',
         '¿' => 'F',
         '°' | 'º' | 'ª' => '*',
@@ -147,8 +131,9 @@ const fn strip_accent(character: char) -> char {
         '‘' | '’' => '(',
         '“' | '”' => '"',
         '–' => 'a',
-        other => other,
-    }
+        other => characters::without_accents(std::iter::once(other)).next()?,
+    };
+    similar.is_ascii().then_some(similar)
 }
 
 #[cfg(test)]

@@ -338,7 +338,7 @@ fn chunk_name_of(record: &Record) -> String {
         Record::PatientReply { reply } => {
             format!("{table}-{:020}-{:020}", reply.key.subject, reply.key.id)
         }
-        Record::OptOut { phone } => format!("{table}-{}", audit::to_hex(phone.bytes())),
+        Record::OptOut { phone } => format!("{table}-{}", hex::encode(phone.bytes())),
         Record::LoginsEnded { author, .. } => {
             format!("{table}-{}-{:020}", author.role as u8, author.principal)
         }

@@ -48,7 +48,7 @@ impl SharedCheckpoints {
     ) -> Result<T, StoreError> {
         loop {
             let location = self.read().locations.get(hash).copied().ok_or_else(|| {
-                let hex: String = hash.iter().map(|byte| format!("{byte:02x}")).collect();
+                let hex = hex::encode(hash);
                 StoreError::FileNotFound { file: format!("chunk {hex}") }
             })?;
 

@@ -109,8 +109,8 @@ pub fn claim_identity(
     };
     check_owner(&stored, expected)?;
     if stored.fingerprint != expected.fingerprint {
-        let stored = to_hex(&stored.fingerprint);
-        let expected = to_hex(&expected.fingerprint);
+        let stored = hex::encode(stored.fingerprint);
+        let expected = hex::encode(expected.fingerprint);
         return Err(IdentityError::OtherFingerprint { found: stored, configured: expected });
     }
     Ok(stored)
@@ -201,7 +201,7 @@ impl DirectoryLock {
 /// corruption.
 fn encode(identity: &Identity) -> Vec<u8> {
     let Identity { cluster, node, incarnation, fingerprint } = identity;
-    let fingerprint = to_hex(fingerprint);
+    let fingerprint = hex::encode(fingerprint);
     let body = format!(
         "cupo identity\nformat {FORMAT}\ncluster {cluster:032x}\nnode {node}\n\
          incarnation {incarnation:032x}\nfingerprint {fingerprint}\n"
@@ -228,23 +228,10 @@ fn decode(bytes: &[u8], file: &str) -> Result<Identity, IdentityError> {
         cluster: hex_field("cluster ").ok_or_else(corrupt)?,
         node: node.ok_or_else(corrupt)?,
         incarnation: hex_field("incarnation ").ok_or_else(corrupt)?,
-        fingerprint: field("fingerprint ").and_then(parse_hex).ok_or_else(corrupt)?,
+        fingerprint: field("fingerprint ")
+            .and_then(|text| hex::FromHex::from_hex(text).ok())
+            .ok_or_else(corrupt)?,
     })
-}
-
-fn to_hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
-}
-
-fn parse_hex(text: &str) -> Option<[u8; 32]> {
-    let mut bytes = [0; 32];
-    if text.len() != 64 || !text.is_ascii() {
-        return None;
-    }
-    for (byte, pair) in bytes.iter_mut().zip(text.as_bytes().as_chunks::<2>().0) {
-        *byte = u8::from_str_radix(std::str::from_utf8(pair).ok()?, 16).ok()?;
-    }
-    Some(bytes)
 }
 
 #[cfg(test)]

@@ -92,7 +92,7 @@ mod tests {
     #[test]
     fn chain_hash_matches_golden_and_covers_all_inputs() {
         let golden = next_chain_head(&GENESIS, 1, 2, b"payload");
-        let hex: String = golden.iter().map(|byte| format!("{byte:02x}")).collect();
+        let hex = hex::encode(golden);
         assert_eq!(hex, "4fc466e16c62f00e9313d68689fe473017991d52e19b15cea86f2140fe4b0fc5");
         let others = [
             next_chain_head(&[1; 32], 1, 2, b"payload"),

@@ -99,7 +99,7 @@ pub fn identify(context: &RequestContext<'_>, text: &str) -> Result<(Person, u32
 /// Returns the last digits of a person's ID, which are enough to tell apart the people of one
 /// family.
 pub fn short_id(number: &[u8]) -> String {
-    number.iter().skip(14).map(|byte| format!("{byte:02X}")).collect()
+    hex::encode_upper(Vec::from_iter(number.iter().skip(14).copied()))
 }
 
 /// Returns the person ID of the demo's patient, so that demo users, who have no credential to scan,

@@ -7,7 +7,6 @@ use crate::request::portal::Portal;
 use crate::translation::capitalize;
 use crate::ui::{self, Facts, PatientBanner, Tag};
 use api::v1::{self, DeliveryStatus, Sex};
-use calendar::Zone;
 use i18n::t;
 use ledger::limits::DISCLOSURES_MAX;
 use maud::{Html, html};
@@ -186,7 +185,7 @@ impl RequestContext<'_> {
 
     /// Returns a person's age today, if their details have a date of birth.
     pub fn age_years(&self, details: &v1::PersonDetails) -> Option<u32> {
-        age_on(&details.birth_date, &Zone::MEXICO_CITY.to_local(self.now).date.to_string())
+        identity::Day::parse(&details.birth_date)?.age_at(self.now)
     }
 }
 
@@ -281,25 +280,5 @@ pub fn sex(context: &RequestContext<'_>, sex: Sex) -> Option<&'static str> {
         Sex::Female => Some(t!(context, "web-patient-female")),
         Sex::Male => Some(t!(context, "web-patient-male")),
         Sex::Unspecified => None,
-    }
-}
-
-/// Returns the whole years between two dates, both written as YYYY-MM-DD.
-fn age_on(birth: &str, today: &str) -> Option<u32> {
-    let number = |date: &str| date.replace('-', "").parse::<u32>().ok();
-    // With both dates written as YYYYMMDD numbers, their difference divided by 10,000 is the age in
-    // whole years.
-    Some(number(today)?.checked_sub(number(birth)?)? / 10_000)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn age_changes_on_the_birthday() {
-        assert_eq!(age_on("2009-03-10", "2027-03-09"), Some(17));
-        assert_eq!(age_on("2009-03-10", "2027-03-10"), Some(18));
-        assert_eq!(age_on("", "2027-03-10"), None);
     }
 }

@@ -18,7 +18,7 @@ use sha2::{Digest, Sha256};
 pub fn url_key(representation: &v1::Representation) -> String {
     let digest =
         Sha256::digest([&representation.representative[..], &representation.person].concat());
-    digest[..4].iter().map(|byte| format!("{byte:02x}")).collect()
+    hex::encode(&digest[..4])
 }
 
 /// Returns the represented person's relationship to their representative, such as `Tu hija o hijo`

@@ -42,7 +42,7 @@ fn clerk_id(context: &RequestContext<'_>) -> Option<u64> {
 impl Case {
     /// Creates a case that is not yet saved.
     pub fn new(context: &RequestContext<'_>, person: &[u8]) -> Self {
-        let person: String = person.iter().map(|byte| format!("{byte:02x}")).collect();
+        let person = hex::encode(person);
         let mut fields = with("case", format!("{:08x}", rand::random::<u32>()));
         if let Some(clerk) = clerk_id(context) {
             fields = fields.with("clerk", clerk);

@@ -60,7 +60,7 @@ impl Assets {
         ]);
 
         let digest = by_name.values().fold(Sha256::new(), |all, one| all.chain_update(&one.text));
-        let hash = digest.finalize()[..4].iter().map(|byte| format!("{byte:02x}")).collect();
+        let hash = hex::encode(&digest.finalize()[..4]);
         Self { by_name, hash }
     }
 

@@ -4,6 +4,7 @@ use super::facility_summary;
 use crate::convert::request;
 use crate::names::{numbered_name, referral_name};
 use crate::{time, v1};
+use encoding_rs::UTF_8;
 use i18n::{Texts, t};
 use ledger::View;
 use ledger::limits::FILE_BYTES_MAX;
@@ -18,18 +19,18 @@ pub fn detect_format(start: &[u8]) -> Option<FileFormat> {
         [0xff, 0xd8, 0xff, ..] => Some(FileFormat::Jpeg),
         [b'R', b'I', b'F', b'F', _, _, _, _, b'W', b'E', b'B', b'P', ..] => Some(FileFormat::Webp),
         _ if has_late_pdf_header(start) => Some(FileFormat::Pdf),
-        _ => {
-            // The part may end within a character.
-            let is_utf8 = str::from_utf8(start).err().is_none_or(|it| it.error_len().is_none());
-            if is_utf8 {
-                return (!start.contains(&0)).then_some(FileFormat::Text);
-            }
-
-            // Any bytes are valid Latin-1, so only control characters reveal a binary file.
-            let is_printable = |byte: &u8| !byte.is_ascii_control() || byte.is_ascii_whitespace();
-            start.iter().all(is_printable).then_some(FileFormat::Latin1Text)
-        }
+        _ => text_format(start),
     }
+}
+
+fn text_format(start: &[u8]) -> Option<FileFormat> {
+    if characters::detect_encoding(start, false) == UTF_8 {
+        return (!start.contains(&0)).then_some(FileFormat::Text);
+    }
+
+    // Any bytes are valid in a code page, so only control characters reveal a binary file.
+    let is_printable = |byte: &u8| !byte.is_ascii_control() || byte.is_ascii_whitespace();
+    start.iter().all(is_printable).then_some(FileFormat::Latin1Text)
 }
 
 /// Whether a PDF follows other bytes, such as a byte order mark or a printer's commands. Viewers

@@ -111,7 +111,7 @@ fn print_report(context: &Context, report: &Report) -> Result<Exit, CommandError
     let header = &report.header;
     if header.base.revision > 0 {
         let first = header.base.revision + 1;
-        let key = audit::to_hex(&header.public_key);
+        let key = hex::encode(header.public_key);
         context.print_notice(t!("notice-verified-from-revision", first, node = header.node, key));
     }
     Ok(Exit::Success)

@@ -140,10 +140,10 @@ const DIFFERS_LABEL: Cell = Cell::Label { code: "otherwise", names: t!("cli-diff
 
 /// Parses a list of bookings from JSON, NDJSON, or a table with a heading row.
 fn read(bytes: &[u8], warnings: &mut Warnings) -> Result<Vec<ListedBooking>, Texts<String>> {
-    if !table::encoding::is_json(bytes) {
+    if !table::is_json(bytes) {
         return parse_table_rows(bytes, warnings);
     }
-    let records = parse_json_records(&table::encoding::decode(bytes))?;
+    let records = parse_json_records(&characters::decode(bytes))?;
     let mut keys: BTreeSet<_> = records.iter().flatten().map(|(key, _)| key.as_str()).collect();
     keys.retain(|key| {
         !ListColumn::is_output_only(key)

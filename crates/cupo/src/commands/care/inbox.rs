@@ -25,7 +25,7 @@ struct Receipt {
 impl Receipt {
     fn is_current(&self, request: &DocumentRequest) -> bool {
         let is_replaced = matches!(request.status(), Status::Sent | Status::Fetched)
-            && self.sealed_sha256 != audit::to_hex(&request.sealed_sha256);
+            && self.sealed_sha256 != hex::encode(&request.sealed_sha256);
         // A document of the index has the same contents whenever it is sent.
         self.correction >= superseded_count(request) && (!is_replaced || request.document.is_some())
     }
@@ -127,7 +127,7 @@ impl Inbox {
         correction: u32,
         file_name: String,
     ) -> Result<(), LocalError> {
-        let sealed_sha256 = audit::to_hex(&request.sealed_sha256);
+        let sealed_sha256 = hex::encode(&request.sealed_sha256);
         let receipt = Receipt { file_name, correction, sealed_sha256 };
         let path = self.receipt_path(request);
         fs::create_dir_all(&self.receipts)

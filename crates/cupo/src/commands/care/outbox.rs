@@ -161,7 +161,7 @@ impl Outbox {
     /// Returns the file that answers a request, if there is one. Fails if a result has several.
     pub fn file_for(&self, request: &DocumentRequest) -> Result<Option<&PathBuf>, LocalError> {
         if let Some(pointer) = &request.document {
-            return Ok(self.documents.get(&audit::to_hex(&pointer.sha256)));
+            return Ok(self.documents.get(&hex::encode(&pointer.sha256)));
         }
         match self.results.get(&result_stem(request)).map_or(&[][..], Vec::as_slice) {
             [one, other, ..] => {
@@ -251,7 +251,7 @@ fn result_stem(request: &DocumentRequest) -> String {
 }
 
 fn hash(document: &[u8]) -> String {
-    audit::to_hex(&sealed::hash(document))
+    hex::encode(sealed::hash(document))
 }
 
 fn hash_file(file: &Path) -> Option<String> {

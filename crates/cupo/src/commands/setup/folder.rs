@@ -281,7 +281,7 @@ fn random_key() -> Result<Zeroizing<String>, LocalError> {
     let mut bytes = Zeroizing::new([0; 32]);
     let filled = rand::rngs::SysRng.try_fill_bytes(&mut *bytes);
     filled.map_err(|error| LocalError::NoRandomness(error.to_string()))?;
-    Ok(Zeroizing::new(audit::to_hex(&*bytes)))
+    Ok(Zeroizing::new(hex::encode(*bytes)))
 }
 
 pub(super) fn create_directory(directory: &Path) -> Result<(), LocalError> {

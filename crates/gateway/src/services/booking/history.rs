@@ -78,8 +78,7 @@ pub(crate) async fn page(
         }
         histories.push(history);
     }
-    let next_page_token =
-        page.next.map_or_else(String::new, |token| audit::to_hex(&token.to_bytes()));
+    let next_page_token = page.next.map_or_else(String::new, |token| hex::encode(token.to_bytes()));
     Ok(v1::ListBookingHistoryResponse { histories, next_page_token, revision: page.revision.0 })
 }
 
@@ -126,29 +125,6 @@ pub(crate) fn parse_page_token(text: &str) -> Result<Option<HistoryToken>, ApiEr
     if text.is_empty() {
         return Ok(None);
     }
-    let bytes = from_hexadecimal(text).ok_or(ErrorReason::PageTokenExpired)?;
+    let bytes = hex::decode(text).or(Err(ErrorReason::PageTokenExpired))?;
     HistoryToken::from_bytes(&bytes).map(Some).ok_or_else(|| ErrorReason::PageTokenExpired.into())
-}
-
-fn from_hexadecimal(text: &str) -> Option<Vec<u8>> {
-    let digits = text
-        .chars()
-        .map(|c| c.to_digit(16).map(|digit| digit as u8))
-        .collect::<Option<Vec<u8>>>()?;
-    let (pairs, []) = digits.as_chunks() else { return None };
-    Some(pairs.iter().map(|[high, low]| high << 4 | low).collect())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn hexadecimal_tokens_are_decoded() {
-        let bytes = [0, 1, 0xab, 0xff];
-        assert_eq!(from_hexadecimal("0001abff").as_deref(), Some(&bytes[..]));
-        for invalid in ["0", "xy", "é1"] {
-            assert_eq!(from_hexadecimal(invalid), None, "{invalid}");
-        }
-    }
 }

@@ -18,10 +18,10 @@ use api::convert::care::{facility_summary, medicine};
 use api::convert::{place, request};
 use api::v1::ErrorReason;
 use api::{FieldError, Problem, names, reason, time, v1};
+use characters::folded_words;
 use ledger::model::{Clave, Medicine, Moment, Text};
 use ledger::operations::{PutMedicines, ReportStock};
 use ledger::{Command, Done, Operation, Rejection, View};
-use notifications::text::normalized_words;
 use router::PharmacyQuery;
 use std::cmp::Reverse;
 
@@ -49,12 +49,11 @@ pub(super) async fn list_medicines(
     let (view, from) =
         gateway.page_view_and_start(call, &input.page_token, filter, input.consistency).await?;
     let clave = Clave::parse(query.trim());
-    let words = normalized_words(&query);
+    let words = folded_words(&query);
     let is_match = |it: &&Medicine| match clave {
         Some(clave) => it.clave == clave,
         None => {
-            words.is_empty()
-                || matches(&normalized_words(&format!("{} {}", it.clave, it.name)), &words)
+            words.is_empty() || matches(&folded_words(&format!("{} {}", it.clave, it.name)), &words)
         }
     };
     let mut found = view.medicines_from(Clave(from)).map(|(_, it)| it).filter(is_match);

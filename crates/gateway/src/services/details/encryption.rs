@@ -11,8 +11,7 @@ use api::{AGE_YEARS_MAX, FieldError, Problem, v1};
 use i18n::t;
 use identity::{Binding, Day, Keys};
 use ledger::model::{
-    self, Detail, DetailField, Encrypted, Feature, InstitutionCode, Moment, PersonId,
-    RepresentationKind,
+    Detail, DetailField, Encrypted, Feature, InstitutionCode, Moment, PersonId, RepresentationKind,
 };
 use ledger::operations::RewrapDetail;
 use ledger::{Operation, View};
@@ -97,13 +96,7 @@ fn parse_field(
 /// Returns the age in whole years, or `None` if the date is malformed or in the future, or the age
 /// exceeds `AGE_YEARS_MAX`.
 pub(in crate::services) fn age_years(birth_date: &str, now: Moment) -> Option<u32> {
-    let (year, month, day) = Day::parse(birth_date)?.year_month_day();
-    // Add an hour, because the ledger uses Mexico City's date, and the date changes an hour earlier
-    // in the state of Quintana Roo.
-    let today = Day::from(model::Day::from_moment(now.plus_seconds(3_600)));
-    let (this_year, this_month, this_day) = today.year_month_day();
-    let years = this_year - year - i32::from((this_month, this_day) < (month, day));
-    u32::try_from(years).ok().filter(|years| *years <= AGE_YEARS_MAX)
+    Day::parse(birth_date)?.age_at(now).filter(|years| *years <= AGE_YEARS_MAX)
 }
 
 impl GatewayState {

@@ -33,7 +33,7 @@ pub(super) fn token(
 ) -> String {
     let phone = recipient.and_then(Recipient::link_phone);
     let signature = keys.sign_link(visit.id, visit.person, revoked, phone);
-    format!("{}-{}", visit.id.0, audit::to_hex(&signature))
+    format!("{}-{}", visit.id.0, hex::encode(signature))
 }
 
 /// Verifies a link's token and returns its visit. Every failure gives the same error, so that a

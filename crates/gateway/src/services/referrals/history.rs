@@ -46,7 +46,7 @@ pub(crate) async fn page(
     let readers = care.with_readers(&view, record).with_regulator(&view, record);
     gateway.check_access(call, &view, &Resource::CareParties(readers))?;
     gateway.record_listed_people(call, page.events.iter().filter_map(|event| event.kind.person()));
-    let next = page.next.map(|token| audit::to_hex(&token.to_bytes()));
+    let next = page.next.map(|token| hex::encode(token.to_bytes()));
     Ok(v1::ListReferralHistoryResponse {
         events: page
             .events

@@ -20,12 +20,12 @@ const CALLED_OFF_LINK_SECONDS: u64 = 3_600;
 
 pub fn alert_token(keys: &Keys, id: ReferralId, text: u32) -> String {
     let signature = keys.sign_transfer_link(id, TransferLink::Alert(text));
-    format!("{}-{text}-{}", id.0, audit::to_hex(&signature))
+    format!("{}-{text}-{}", id.0, hex::encode(signature))
 }
 
 pub fn crew_token(keys: &Keys, id: ReferralId, crew: &Crew) -> String {
     let signature = keys.sign_transfer_link(id, TransferLink::Crew(crew.link));
-    format!("{}-{}", id.0, audit::to_hex(&signature))
+    format!("{}-{}", id.0, hex::encode(signature))
 }
 
 fn is_signed(gateway: &GatewayState, id: ReferralId, link: TransferLink, signature: &str) -> bool {

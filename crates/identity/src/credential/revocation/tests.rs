@@ -2,7 +2,6 @@
 
 use super::*;
 use crate::credential::{PublishedKey, Verifier};
-use crate::key_text::to_hex;
 use crate::random_bytes::RandomBytes;
 use proptest::prelude::*;
 use std::num::NonZeroU128;
@@ -37,7 +36,7 @@ fn list(count: u128) -> RevocationList {
 fn signed_list_matches_golden_bytes() {
     let signed = list(3).sign(&issuer(1));
     assert_eq!(
-        to_hex(&signed),
+        hex::encode(&signed),
         concat!(
             "d284582ca301270378206170706c69636174696f6e2f766e642e6375706f2e7265766f636174696f",
             "6e73044434750f98a05832a4041a69f53e80061a69f3ed003a00011170033a000111715818ab3280",

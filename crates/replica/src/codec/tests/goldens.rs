@@ -14,7 +14,6 @@ use crate::codec::{
 use ledger::{Applied, Command, Event, Meta, Rejection};
 use prost_reflect::{DynamicMessage, Kind, MessageDescriptor, Value};
 use std::collections::BTreeSet;
-use std::fmt::Write;
 use std::path::Path;
 
 /// The snapshot files, each with the message types that it covers.
@@ -84,9 +83,7 @@ pub fn load_goldens(snapshot: &str) -> Vec<(String, Vec<u8>)> {
     // Skip the snapshot's header.
     let goldens = lines.iter().skip(1).position(|line| *line == "---").map_or(0, |at| at + 2);
     let golden = |three: &[&str]| {
-        let pairs = three[1].trim().as_bytes().chunks(2);
-        let byte = |pair| u8::from_str_radix(std::str::from_utf8(pair).ok()?, 16).ok();
-        (three[0].to_owned(), pairs.map(byte).collect::<Option<_>>().expect("valid hexadecimal"))
+        (three[0].to_owned(), hex::decode(three[1].trim()).expect("valid hexadecimal"))
     };
     lines[goldens..].chunks(3).map(golden).collect()
 }
@@ -127,22 +124,15 @@ pub fn decode_with_schema(name: &str, bytes: &[u8]) -> DynamicMessage {
     assert!(
         has_no_unknown_fields(&Value::Message(message.clone())),
         "{name}: {}",
-        hexadecimal(bytes)
+        hex::encode(bytes)
     );
     assert_eq!(
         prost::Message::encoded_len(&message),
         bytes.len(),
         "{name}: {}",
-        hexadecimal(bytes)
+        hex::encode(bytes)
     );
     message
-}
-
-fn hexadecimal(bytes: &[u8]) -> String {
-    bytes.iter().fold(String::new(), |mut text, byte| {
-        write!(text, "{byte:02x}").expect("writing to a String cannot fail");
-        text
-    })
 }
 
 /// Checks that every golden example (bytes stored in a snapshot file) decodes and re-encodes
@@ -155,8 +145,8 @@ pub fn round_trip_goldens() -> Vec<(&'static str, String)> {
     for (_, messages, entries) in &goldens {
         for (name, bytes) in entries {
             let message = message(messages, name);
-            let reencoded = reencode(message, bytes).map(|bytes| hexadecimal(&bytes));
-            assert_eq!(reencoded, Ok(hexadecimal(bytes)), "{message} {name}");
+            let reencoded = reencode(message, bytes).map(|bytes| hex::encode(&bytes));
+            assert_eq!(reencoded, Ok(hex::encode(bytes)), "{message} {name}");
             collect_set_fields(&Value::Message(decode_with_schema(message, bytes)), &mut seen);
         }
     }
@@ -166,7 +156,7 @@ pub fn round_trip_goldens() -> Vec<(&'static str, String)> {
     let text = goldens.into_iter().map(|(snapshot, messages, entries)| {
         let lines = entries.iter().map(|(name, bytes)| {
             let text_format = decode_with_schema(message(messages, name), bytes).to_text_format();
-            format!("{name}\n  {}\n  {text_format}\n", hexadecimal(bytes))
+            format!("{name}\n  {}\n  {text_format}\n", hex::encode(bytes))
         });
         (snapshot, lines.collect())
     });

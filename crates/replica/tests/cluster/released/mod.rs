@@ -212,5 +212,5 @@ async fn merkle_root(replica: &Replica, revision: Revision) -> String {
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
     let head = replica.with_merkle_tree(|tree| tree.head_at(tree.size())).unwrap().unwrap();
-    head.root.iter().map(|byte| format!("{byte:02x}")).collect()
+    hex::encode(head.root)
 }

@@ -13,6 +13,7 @@ use api::convert::care::attachment;
 use api::limits::FILE_PART_BYTES;
 use api::v1::ErrorReason;
 use api::{FieldError, Problem, v1};
+use hex::FromHex;
 use i18n::{Texts, t};
 use identity::Binding;
 use identity::limits::SEALED_FILE_BYTES_MAX;
@@ -43,7 +44,7 @@ pub(in crate::services::care) async fn start(
     let parent = resolve_parent(&view, &input.parent)?;
     let sealed_to = match input.sealed_to.replace('-', "").as_str() {
         "" => None,
-        digits => Some(audit::from_hex::<8>(digits).ok_or(Rejection::WrongEnvelopeKey)?),
+        digits => Some(<[u8; 8]>::from_hex(digits).or(Err(Rejection::WrongEnvelopeKey))?),
     };
     let target = AttachmentTarget { parent, custodian, release: input.release };
     target.precheck(&view, sealed_to.map(Fingerprint), gateway.now(&view))?;

@@ -153,7 +153,7 @@ impl NewPatient {
     pub fn key(&self) -> String {
         let v1::PersonDetails { full_name, birth_date, phone, .. } = &self.details;
         match self.tokens() {
-            Some(curp) => audit::to_hex(&curp.current_link.token),
+            Some(curp) => hex::encode(curp.current_link.token),
             None if birth_date.is_empty() => format!("{}/{phone}", Name::new(full_name).key()),
             None => format!("{}/{birth_date}", Name::new(full_name).key()),
         }

@@ -2,9 +2,9 @@
 
 use super::scan::{Probe, Rank};
 use api::v1;
+use characters::folded_words;
 use identity::Day;
 use matching::{Closeness, Name, NameQuery, normalize_chart_number};
-use notifications::text::normalized_words;
 
 /// The digits of a phone without its area code.
 pub(super) const PHONE_DIGITS_MIN: usize = 7;
@@ -73,7 +73,7 @@ pub(super) fn numbers(details: &v1::PersonDetails) -> Vec<String> {
 
 /// Parses "19-0441", "Exp. 19-0441" or "NSS 1234 56 7890 3".
 fn parse_number(text: &str) -> Option<String> {
-    let mut words = normalized_words(text);
+    let mut words = folded_words(text);
     if words.first().is_some_and(|it| ["exp", "expediente", "chart", "nss"].contains(&it.as_str()))
     {
         words.remove(0);
@@ -83,7 +83,7 @@ fn parse_number(text: &str) -> Option<String> {
 
 /// Parses "2423", "#2423" or "Folio 2423".
 pub(super) fn parse_folio(text: &str) -> Option<u64> {
-    match &normalized_words(text)[..] {
+    match &folded_words(text)[..] {
         [number] => number.parse().ok(),
         [label, number] if label == "folio" => number.parse().ok(),
         _ => None,
