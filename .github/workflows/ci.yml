@@ -62,7 +62,7 @@ jobs:
       - id: list
         # The runner has neither the released programs nor the published data.
         run: |
-          parts=$(.ci/nightly --list | jq -cnR '[inputs] - ["older-upgrades", "published-data"]')
+          parts=$(.ci/nightly --list | jq -cnR '[inputs] - ["known-leaks", "published-data"]')
           echo "parts=$parts" >>"$GITHUB_OUTPUT"
 
   # One job per part, because a hosted job may run for at most six hours.

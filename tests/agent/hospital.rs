@@ -53,7 +53,6 @@ impl Hospital {
     /// Registers a facility with a clinic and the wards `w0`, `w1` and so on, and starts its agent.
     /// The site file maps all wards but the last, as `ÁREA 0`, `ÁREA 1` and so on.
     pub async fn start_on(cluster: Cluster, wards: usize) -> Self {
-        cluster.cli(&["cluster", "upgrade", "--author", "operator:1"]).await.expect_success();
         register(&cluster, wards).await;
         let inbox = TcpListener::bind("127.0.0.1:0").await.expect("a port is free");
         let folder = cluster.directory().join("agent");

@@ -25,7 +25,7 @@ const NAMES = ["Delia Prueba Mar", "José Ejemplo Nava", "Luz Muestra Peña", "N
 /** Opening a file marks it as received, so a link from another site must not do that. */
 const FILE = "/web/ward/attachment?id=1";
 /** The path at which the link serves a worker that repeats every request. */
-const OLDER_WORKER = "/web/older-worker.js";
+const REPEATING_WORKER = "/web/repeating-worker.js";
 
 /** Starts a server on loopback, and returns its address. @param {import("node:http").Server} server */
 async function listen(server) {
@@ -44,7 +44,7 @@ export async function startLink(demo) {
   const server = createServer((request, response) => {
     if (state === "hangs") return;
     if (state === "refuses") return request.socket.destroy();
-    if (request.url === OLDER_WORKER) {
+    if (request.url === REPEATING_WORKER) {
       response.writeHead(200, { "content-type": "text/javascript" });
       return response.end("skipWaiting(); onfetch = (it) => it.respondWith(fetch(it.request));");
     }
@@ -361,13 +361,13 @@ async function rejectForeignForms(fixture) {
   await tab.close();
   link.set("works");
 
-  // An older release's worker repeats every form.
+  // A worker that repeats a form must not give it this site's origin.
   await clerk.open("/web/ward/day");
   await page.evaluate(async (path) => {
     const changed = new Promise((done) => (navigator.serviceWorker.oncontrollerchange = done));
     await navigator.serviceWorker.register(path, { scope: "/web/ward/" });
     await changed;
-  }, OLDER_WORKER);
+  }, REPEATING_WORKER);
   await expectRejection("button");
 
   await clerk.open("/web/ward/offline-devices");

@@ -15,7 +15,6 @@ const AUDITOR_ARGS: [&str; 2] = ["--author", "auditor:1"];
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn nodes_sign_one_journal_and_export_verifies_offline() {
     let mut cluster = Cluster::start_without_policy().await;
-    cluster.cli(&["cluster", "upgrade", "--author", "operator:1"]).await.expect_success();
     let country = SyntheticCountry::create(&cluster.client(), 6, 2).await;
     let desk = Desk::new(cluster.client(), country, Duration::from_secs(20));
     let load = Load::start(&desk, 2, 11);

@@ -102,7 +102,6 @@ async fn offers_and_closed_slots_are_mailed_immediately() {
         let line = format!("{line} --author operator:1 --lang es -o json");
         cluster.cli(&line.split(' ').collect::<Vec<_>>()).await
     };
-    run("cluster upgrade".into()).await.expect_success();
     let mail_server = MailServer::in_process(1);
     let server = &mail_server.url;
     let folder = cluster.directory().display();

@@ -10,7 +10,6 @@ const HOSPITAL_CLUES: &str = "OCIMB900001";
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn hospital_tables_are_read_with_warnings() {
     let cluster = Cluster::start_without_policy().await;
-    cluster.cli(&["cluster", "upgrade", "--author", "operator:1"]).await.expect_success();
     SyntheticCountry::create(&cluster.client(), 1, 1).await;
     check_blocked_beds_not_bookable(&cluster).await;
     check_service_aliases_share_timetable(&cluster).await;

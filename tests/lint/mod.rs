@@ -2,6 +2,7 @@
 
 mod dependencies;
 mod layers;
+mod levels;
 mod modules;
 mod stored_text;
 mod tidy;

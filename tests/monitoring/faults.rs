@@ -131,7 +131,6 @@ fn configure_backups(cluster: &Cluster) -> PathBuf {
 /// Creates a hospital with a recent bed report, and one whose last bed count is three hours old.
 /// Returns the CLUES of the second.
 async fn add_stale_ward(cluster: &Cluster) -> String {
-    cluster.cli(&["cluster", "upgrade", "--author", "operator:1"]).await.expect_success();
     let client = cluster.client();
     let timeout = Duration::from_secs(60);
     SyntheticCountry::create(&client, 0, 1).await;

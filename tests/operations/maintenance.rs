@@ -21,9 +21,6 @@ async fn maintenance_under_load_loses_no_booking() {
     let mut cluster = Cluster::configure_alone().await;
     cluster.slow_down_elections(3);
     cluster.bootstrap_without_policy().await;
-    let too_early = run_cluster_command(&cluster, "drain --node 1").await;
-    assert_eq!(too_early.stderr_field("reason"), Some("UPGRADE_UNFINISHED"), "{}", too_early.err);
-    run_cluster_command(&cluster, "upgrade").await.expect_success();
     let country = SyntheticCountry::create(&cluster.client(), 12, 4).await;
     let desk = Desk::new(cluster.client(), country, WAIT_TIMEOUT);
     let load = Load::with_pause(&desk, 2, 3, PAUSE_BETWEEN_PATIENTS);

@@ -15,7 +15,6 @@ async fn run_cli(cluster: &Cluster, line: &str) -> CommandOutput {
 async fn cluster_with_facility() -> (Cluster, String) {
     let cluster = Cluster::start_without_policy().await;
     let country = SyntheticCountry::create(&cluster.client(), 1, 1).await;
-    run_cli(&cluster, "cluster upgrade").await.expect_success();
     (cluster, country.facilities[0].replace("facilities/", ""))
 }
 

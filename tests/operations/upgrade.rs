@@ -1,7 +1,7 @@
-//! Tests a rolling upgrade under load from each released binary to the current one.
+//! Tests a rolling upgrade under load from the last release to the current one.
 
 use crate::support::cluster::READY_TIMEOUT;
-use crate::support::program::unpack_release;
+use crate::support::program::{LAST_RELEASE, unpack_release};
 use crate::support::{Cluster, Desk, Load, SyntheticCountry, check_final_state};
 use std::path::Path;
 use std::time::{Duration, Instant};
@@ -11,32 +11,12 @@ const REQUEST_DEADLINE: Duration = Duration::from_secs(5);
 
 const UPGRADE_ARGS: [&str; 4] = ["cluster", "upgrade", "--author", "operator:1"];
 
-/// The commits of the releases, oldest first.
-const RELEASES: [&str; 6] = ["1e63d4c", "01c256d", "4f68d46", "bfc1199", "f12b529", "e9ff0ef"];
-
+/// Starts a cluster on the last release, and then upgrades its nodes one by one.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "suite: upgrade"]
 async fn rolling_upgrade_from_the_last_release_loses_nothing() {
-    let [.., last] = RELEASES;
-    upgrade(last).await;
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "suite: older-upgrades"]
-async fn rolling_upgrade_from_each_older_release_loses_nothing() {
-    let [older @ .., _] = RELEASES;
-    for release in older {
-        upgrade(release).await;
-    }
-}
-
-/// Starts a cluster on a released binary at that binary's newest feature level, and then upgrades
-/// the nodes one by one to the current binary.
-async fn upgrade(release: &str) {
-    eprintln!("upgrading from {release}");
-
     let mut cluster = Cluster::configure_alone().await;
-    let released = unpack_release(release, cluster.directory());
+    let released = unpack_release(LAST_RELEASE, cluster.directory());
     for node in &mut cluster.nodes {
         node.program = Some(released.clone());
     }
@@ -59,13 +39,8 @@ async fn upgrade(release: &str) {
     let early_upgrade = cluster.cli(&UPGRADE_ARGS).await;
     if new > old {
         assert_eq!(early_upgrade.code, Some(5), "{early_upgrade:?}");
-        // Either binary may answer, so accept both wordings of the error: the current binary says
-        // "supports", and the released ones say "knows".
-        let expected = ["supports", "knows"].map(|verb| format!("node {} {verb} {old}", last + 1));
-        assert!(
-            expected.iter().any(|text| early_upgrade.err.contains(text)),
-            "{early_upgrade:?} contains none of {expected:?}"
-        );
+        let expected = format!("node {} supports {old}", last + 1);
+        assert!(early_upgrade.err.contains(&expected), "{early_upgrade:?} lacks {expected}");
     } else {
         early_upgrade.expect_success();
     }
@@ -151,10 +126,9 @@ async fn wait_for_booking(desk: &Desk, when: &str) {
     }
 }
 
-/// Returns the newest feature level that a node's binary supports. The first release reports none
-/// and has level 1.
+/// Returns the newest feature level that a node's binary supports.
 async fn supported_level(cluster: &Cluster, index: usize) -> u32 {
-    cluster.client().status(index).await.expect("the node is running").known_level.max(1)
+    cluster.client().status(index).await.expect("the node is running").known_level
 }
 
 /// Asserts that the released binary exits with a clear error on data of a higher feature level, and

@@ -404,7 +404,6 @@ async fn exchange_details(
     let staff = ["--author", "facility:9", "--at-facility", clues];
     let details =
         async |args: &[&str]| cluster.cli(&[&["person", "details"], args, &staff].concat()).await;
-    cluster.cli(&["cluster", "upgrade", "--author", "operator:3"]).await.expect_success();
     cluster.cli(&["policy", "put", "--author", "operator:3"]).await.expect_success();
 
     let curp = file("curp", &subject.curp);

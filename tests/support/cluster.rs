@@ -126,8 +126,8 @@ impl Cluster {
         self.init(self.nodes.iter().map(|node| node.address.clone()).collect()).await;
     }
 
-    /// Like [`Self::bootstrap`], but leaves the cluster at feature level 1 and without a policy. It
-    /// then books for people who are not registered.
+    /// Like [`Self::bootstrap`], but leaves the cluster without a policy. It then books for people
+    /// who are not registered.
     pub async fn bootstrap_without_policy(&mut self) {
         self.start_nodes().await;
         let members = self.nodes.iter().map(|node| (node.id, node.address.clone()));
@@ -185,17 +185,17 @@ impl Cluster {
     }
 
     /// Waits until every node has opened its history index. The indexer runs at a low priority, so
-    /// on a busy machine it starts seconds after its node. Older releases do not report it.
+    /// on a busy machine it starts seconds after its node.
     async fn wait_for_history(&self) {
         let client = self.client();
         let deadline = Instant::now() + READY_TIMEOUT;
-        for index in (0..self.nodes.len()).filter(|index| self.nodes[*index].program.is_none()) {
+        for (index, node) in self.nodes.iter().enumerate() {
             while !client
                 .status(index)
                 .await
                 .is_ok_and(|status| status.figures.contains_key("history.revision"))
             {
-                assert!(Instant::now() < deadline, "{}", self.nodes[index].log_tail());
+                assert!(Instant::now() < deadline, "{}", node.log_tail());
                 tokio::time::sleep(Duration::from_millis(50)).await;
             }
         }

@@ -86,6 +86,9 @@ pub fn send_signal(child: &Child, signal: Signal) {
     }
 }
 
+/// The commit of the last release.
+pub const LAST_RELEASE: &str = "e9ff0ef";
+
 /// Unpacks the binary of a release from `TEST_RELEASES` into a directory, and returns its path.
 pub fn unpack_release(release: &str, into: &Path) -> PathBuf {
     let folder = std::env::var_os("TEST_RELEASES").expect("TEST_RELEASES is set");

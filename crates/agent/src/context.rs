@@ -3,6 +3,7 @@
 use crate::metrics::Metrics;
 use crate::site::Site;
 use crate::store::{NotSaved, Store};
+use api::v1::ErrorReason;
 use api::v1::booking_service_client::BookingServiceClient;
 use api::v1::consistency::Want;
 use api::v1::{Consistency, DisputeBookingRequest, StreamCapacityRequest};
@@ -112,7 +113,9 @@ pub(crate) fn answer<T>(
     let temporary = [Code::Unauthenticated, Code::Unavailable, Code::DeadlineExceeded];
     match (&error, error.reason()) {
         (ClientError::Rejected { status, .. }, Some(reason))
-            if !is_retryable(reason) && !temporary.contains(&status.code()) =>
+            if !is_retryable(reason)
+                && reason != ErrorReason::UpgradeUnfinished
+                && !temporary.contains(&status.code()) =>
         {
             Ok(Err(api::reason::name(reason)))
         }

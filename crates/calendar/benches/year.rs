@@ -5,7 +5,7 @@
 //! Run `cargo bench -p calendar`. Add `-- 10` for a tenth of the size.
 
 use calendar::Zone;
-use calendar::schedule::{expand_schedule, roll_horizon, sessions};
+use calendar::schedule::{SlotLayout, sessions};
 use ledger::model::*;
 use ledger::operations::*;
 use ledger::{Command, Ledger, Operation, Outcome};
@@ -80,8 +80,8 @@ fn next_operation(
     let calendar = border.unwrap_or(Zone::MEXICO_CITY).into();
     let quotas = |from, until| sessions(schedule, calendar, from, until).expect("sessions");
     if let Some(current) = ledger.service(service).and_then(|record| record.timetable.as_ref()) {
-        let (horizon, shapes) =
-            roll_horizon(schedule, calendar, now, &current.horizon).expect("hours");
+        let SlotLayout { horizon, shapes, .. } =
+            SlotLayout::beyond_horizon(schedule, calendar, now, &current.horizon).expect("hours");
         let version = current.version;
         let sessions = quotas(current.horizon.until, horizon.until);
         return Operation::RollSchedule(RollSchedule {
@@ -93,7 +93,8 @@ fn next_operation(
             practitioners: Default::default(),
         });
     }
-    let (horizon, shapes) = expand_schedule(schedule, calendar, now, Moment::ZERO).expect("hours");
+    let SlotLayout { horizon, shapes, .. } =
+        SlotLayout::new(schedule, calendar, now, Moment::ZERO).expect("hours");
     let sessions = quotas(now, horizon.until);
     let timetable = Timetable { schedule: schedule.clone(), horizon, ..Timetable::default() };
     let timetable = Arc::new(timetable);

@@ -18,10 +18,10 @@ pub(crate) enum ShiftGroup {
 impl ShiftGroup {
     /// Splits a schedule's shifts into lanes (groups of shifts whose slots are generated together),
     /// ordered by staff number.
-    pub fn from_schedule(schedule: &Schedule, by_practitioner: bool) -> Vec<Self> {
+    pub fn from_schedule(schedule: &Schedule) -> Vec<Self> {
         let numbers =
             schedule.shifts.iter().chain(&schedule.extras).map(|shift| shift.practitioner);
-        if !by_practitioner || numbers.clone().all(|number| number.is_none()) {
+        if numbers.clone().all(|number| number.is_none()) {
             return vec![Self::All];
         }
         numbers.collect::<BTreeSet<_>>().into_iter().map(Self::Practitioner).collect()

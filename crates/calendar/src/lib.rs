@@ -1,7 +1,7 @@
 //! Converts between a facility's local time and UTC, for the twelve Mexican zones and any other
 //! IANA zone.
 //!
-//! Start at [`Zone::parse`] and [`zone_of_municipality`]. [`schedule::expand_schedule`] turns
+//! Start at [`Zone::parse`] and [`zone_of_municipality`]. [`schedule::SlotLayout`] turns
 //! opening hours into slots, and [`rfc3339`] is the machine-readable time format.
 //!
 //! Invariants: converting a timestamp to local time and back gives the same timestamp. The slots of

@@ -149,7 +149,7 @@ pub async fn bootstrap_cluster(
         request.set_timeout(READY_TIMEOUT);
         drop(ClusterServiceClient::new(connections.channel(0)).confirm_time(request).await);
     }
-    // Raise the feature level. This fails harmlessly if a server runs an older version.
+    // The data may be an earlier release's demo.
     let mut request =
         tonic::Request::new(UpgradeRequest { validate_only: false, author: Some(OPERATOR) });
     request.set_timeout(READY_TIMEOUT);

@@ -94,7 +94,6 @@ pub async fn run(demo: &Demo, language: Language, now: Moment) -> Result<Exit, D
         }
     };
     let layout = Layout::create(&directory)?;
-    layout.add_document_store()?;
     let logins = Logins::create(&layout)?;
     let phone = super::phone::start(&layout, language).await?;
     let country = SyntheticCountry { seed: demo.seed, facilities: demo.facilities };

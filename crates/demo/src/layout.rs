@@ -76,7 +76,11 @@ impl Layout {
         let data = |number: u64| directory.join(format!("node-{number}"));
         let lock = DemoLock::acquire(&directory, &[data(1), data(2), data(3)])?;
         let (first, claims) = claim_ports()?;
-        fs::write(directory.join("cluster.toml"), with_ports(EXAMPLE_CLUSTER_FILE, first))?;
+        let documents = directory.join(DOCUMENTS_FOLDER);
+        fs::create_dir_all(&documents)?;
+        let cluster = with_ports(EXAMPLE_CLUSTER_FILE, first);
+        let cluster = format!("{cluster}\n[documents]\nto = {documents:?}\n");
+        fs::write(directory.join("cluster.toml"), cluster)?;
         let keys = directory.join(IDENTITY_KEYS_FILE);
         write_keys(&keys)?;
         let mut nodes = Vec::new();
@@ -99,15 +103,6 @@ impl Layout {
             });
         }
         Ok(Self { directory, nodes, lock, _claims: claims })
-    }
-
-    /// Adds a document store. The benchmarks have none, because they also run earlier releases,
-    /// which reject its settings.
-    pub(crate) fn add_document_store(&self) -> io::Result<()> {
-        let documents = self.directory.join(DOCUMENTS_FOLDER);
-        fs::create_dir_all(&documents)?;
-        let cluster = fs::read_to_string(self.cluster_file())?;
-        fs::write(self.cluster_file(), format!("{cluster}\n[documents]\nto = {documents:?}\n"))
     }
 
     /// Returns the servers.
@@ -221,13 +216,11 @@ mod tests {
     }
 
     #[test]
-    fn document_store_is_configured_only_on_request() {
+    fn cluster_has_a_document_store_which_is_removed_with_it() {
         let directory = tempfile::tempdir().expect("a directory");
         let layout = Layout::create(&directory.path().join("demo")).expect("writable");
-        let cluster = || fs::read_to_string(layout.cluster_file()).expect("written");
-        assert!(!cluster().contains("[documents]"));
-        layout.add_document_store().expect("writable");
-        assert!(cluster().contains("[documents]"));
+        let cluster = fs::read_to_string(layout.cluster_file()).expect("written");
+        assert!(cluster.contains("[documents]"));
         layout.remove().expect("removable");
         assert!(!directory.path().join("demo").exists());
     }

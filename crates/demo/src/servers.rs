@@ -120,7 +120,6 @@ impl Servers {
             let process = ProcessSpec {
                 node: node.number,
                 program: program.clone(),
-                exits_with_parent: other_program.is_none(),
                 requires_policy,
                 config: node.config.clone(),
                 log: node.log.clone(),
@@ -184,8 +183,6 @@ impl Servers {
 struct ProcessSpec {
     node: u64,
     program: PathBuf,
-    /// Whether to ask the program to exit with this one. Earlier releases reject that request.
-    exits_with_parent: bool,
     requires_policy: bool,
     config: PathBuf,
     log: PathBuf,
@@ -196,11 +193,7 @@ impl ProcessSpec {
         let log = OpenOptions::new().create(true).append(true).open(&self.log)?;
         let mut command = self.command();
         command.stdout(log.try_clone()?).stderr(log);
-        if self.exits_with_parent {
-            spawn_child(&mut command)
-        } else {
-            command.process_group(0).kill_on_drop(true).spawn()
-        }
+        spawn_child(&mut command)
     }
 
     /// Builds the server's command line, with the demo's language.
@@ -302,7 +295,6 @@ mod tests {
         let process = ProcessSpec {
             node: 1,
             program: "cupo".into(),
-            exits_with_parent: true,
             requires_policy: true,
             config: path.clone(),
             log: path,

@@ -1,5 +1,6 @@
 //! Starts the background tasks of a node's gateway.
 
+use crate::admission::level_guard;
 use crate::limits::READINESS_INTERVAL;
 use crate::services::store_probes;
 use crate::services::{CareHandler, HealthHandler, Messages};
@@ -15,6 +16,12 @@ use workers::restart_on_panic;
 /// Starts the audit logging of reads and the leader's workers. Dropping the set aborts them.
 pub(crate) fn start(gateway: &Arc<GatewayState>) -> JoinSet<()> {
     let mut tasks = JoinSet::new();
+    tasks.spawn(
+        run_supervised(gateway, level_guard::TASK_NAME, |gateway| {
+            level_guard::raise_level(gateway.replica.clone())
+        })
+        .boxed(),
+    );
     tasks.spawn(run_supervised(gateway, read_audit::TASK_NAME, flush_read_audit).boxed());
     tasks.spawn(run_supervised(gateway, presence::TASK_NAME, commit_presence).boxed());
     tasks.spawn(

@@ -4,7 +4,7 @@
 use crate::errors::ApiError;
 use crate::key_ring::KeyRing;
 use identity::Keys;
-use ledger::model::{CommitmentId, Feature, PersonId, ReferralId, Text};
+use ledger::model::{CommitmentId, PersonId, ReferralId, Text};
 use ledger::operations::{AnswerOffer, Hold, OfferReply, RecordDeath};
 use ledger::{Command, Operation, View};
 use replica::{Consistency, Instant, Replica};
@@ -91,7 +91,7 @@ fn fields(operation: &mut Operation) -> Option<(Subject, Vec<&mut dyn Field>)> {
     })
 }
 
-/// Encrypts the commands' free text, if the cluster has identity keys and the feature level.
+/// Encrypts the commands' free text, if the cluster has identity keys.
 pub(crate) async fn encrypt(
     replica: &Replica,
     keys: &KeyRing,
@@ -113,9 +113,6 @@ pub(crate) async fn encrypt(
     if !pending.iter().all(|(subject, _)| subject.is_in(&view)) {
         view = replica.read(Consistency::Linearizable, deadline).await?;
     }
-    if !view.level().supports(Feature::EncryptedText) {
-        return Ok(());
-    }
 
     for (subject, command) in pending {
         let person = subject.person(&view);
@@ -125,8 +122,8 @@ pub(crate) async fn encrypt(
     Ok(())
 }
 
-/// If a command is a retry, returns the form in which it was applied. The feature level, the
-/// current key or the patient's ID may have changed since.
+/// If a command is a retry, returns the form in which it was applied. The current key or
+/// the patient's ID may have changed since.
 fn first_attempt(
     view: &View,
     keys: &Keys,

@@ -309,6 +309,10 @@ pub(crate) const MEMBERSHIP_CATCH_UP_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// How often readiness is evaluated for the health service.
 pub(crate) const READINESS_INTERVAL: Duration = Duration::from_millis(250);
+/// How often a leader tries to raise a feature level that is not served.
+pub(crate) const LEVEL_RAISE_INTERVAL: Duration = Duration::from_secs(1);
+/// How long one such attempt may take.
+pub(crate) const LEVEL_RAISE_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The days with free slots on one page of a link's times; as many as fit on a phone's screen.
 pub(crate) const LINKED_DAYS_MAX: usize = 7;

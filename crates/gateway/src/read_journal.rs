@@ -11,8 +11,7 @@ use api::convert::person;
 use api::v1;
 use api::v1::ErrorReason;
 use ledger::model::{
-    Author, FacilityId, Feature, InstitutionCode, Moment, PersonId, Purpose, RequestId, Revision,
-    Role,
+    Author, FacilityId, InstitutionCode, Moment, PersonId, Purpose, RequestId, Revision, Role,
 };
 use ledger::operations::{Disclose, ReadList, RecordExport, RecordRead};
 use ledger::{Command, Operation, Outcome, Rejection, View};
@@ -115,13 +114,8 @@ impl GatewayState {
         author: Option<&v1::Author>,
         export: RecordExport,
     ) -> Result<(), ApiError> {
-        let check =
-            |view: &View| (self.check_access(call, view, &Resource::AllPeople), view.level());
-        let (ownership, level) = self.replica.with_latest_view(check);
-        ownership?;
-        if !level.supports(Feature::OwnershipChecks) {
-            return Ok(());
-        }
+        self.replica
+            .with_latest_view(|view| self.check_access(call, view, &Resource::AllPeople))?;
         let author = call.caller.resolve_author(author)?;
         self.record_reads(call, author, vec![Operation::RecordExport(export)]).await.map(drop)
     }
@@ -156,9 +150,6 @@ impl GatewayState {
     ) {
         let view = self.replica.view();
         let caller = self.caller_context(call).unwrap_or_default();
-        if !view.level().supports(Feature::OwnershipChecks) {
-            return;
-        }
         let request = RequestId::Natural;
         let not_after = call.not_after;
         let author = call.caller.author;
@@ -249,10 +240,7 @@ impl GatewayState {
     /// `READ_DEDUP_INTERVAL`.
     pub(crate) fn record_list_read(&self, call: &CallContext, facility: FacilityId) {
         let author = call.caller.author;
-        if author.is_some()
-            && self.replica.with_latest_view(|view| view.level().supports(Feature::ListReadAudit))
-            && self.read_audit.insert_if_new((author, facility), Instant::now())
-        {
+        if author.is_some() && self.read_audit.insert_if_new((author, facility), Instant::now()) {
             let operation = Operation::ReadList(ReadList { facility, at: self.clock.now() });
             let caller = self.caller_context(call).unwrap_or_default();
             self.record_reads_async(

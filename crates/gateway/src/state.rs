@@ -18,9 +18,7 @@ use api::convert::request;
 use api::free_text::Decryptor;
 use api::v1::ErrorReason;
 use api::{FieldError, InputError, MutatingRequest, Problem, names, time, v1};
-use ledger::model::{
-    CallerContext, Clues, CommitmentId, Feature, Moment, PersonId, RequestId, Revision,
-};
+use ledger::model::{CallerContext, Clues, CommitmentId, Moment, PersonId, RequestId, Revision};
 use ledger::{Applied, Command, Done, Operation, Outcome, Rejection, View};
 use replica::{Clock, Consistency, Instant, Priority, Replica, Role};
 use std::collections::BTreeSet;
@@ -127,16 +125,13 @@ impl GatewayState {
         self.replica.with_latest_view(|view| caller.check_credentials(view, self.clock.now()))
     }
 
-    /// Returns the caller's facility and person for the ledger, if the feature level supports them.
+    /// Returns the caller's facility and person for the ledger.
     pub fn caller_context(&self, call: &CallContext) -> Result<CallerContext, InputError> {
         let CallerIdentity { facility, person, .. } = call.caller;
         if facility.is_none() && person.is_none() {
             return Ok(CallerContext::default());
         }
         self.replica.with_latest_view(|view| {
-            if !view.level().supports(Feature::OwnershipChecks) {
-                return Ok(CallerContext::default());
-            }
             let unknown = |code: &Clues| {
                 let rejection = Rejection::UnknownFacility;
                 InputError::unknown("x-cupo-facility", &format!("facilities/{code}"), rejection)
@@ -426,13 +421,14 @@ impl GatewayState {
             && !self.replica.is_drained()
     }
 
-    /// Returns whether this node accepts requests: it has had recent contact with a leader.
+    /// Returns whether this node accepts requests: it has had recent contact with a leader, and
+    /// serves the cluster's feature level.
     pub fn accepts_requests(&self) -> bool {
         let status = self.replica.status();
         let fresh = status.staleness.is_some_and(|age| age <= self.settings.staleness_default);
         let accepting = !status.disk_full && !status.diverged && status.role != Role::Stopped;
-        let is_loaded = self.replica.ledger_guard().is_valid();
-        status.leader.is_some() && fresh && is_loaded && accepting && !*self.closing.borrow()
+        let can_serve = self.replica.ledger_guard().is_valid() && self.replica.is_level_served();
+        status.leader.is_some() && fresh && can_serve && accepting && !*self.closing.borrow()
     }
 }
 

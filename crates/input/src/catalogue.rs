@@ -1,10 +1,8 @@
-//! Builds the import record that adds one service to a facility, for the CLI and the web UI.
+//! Builds the record of a facility's new service, for the CLI and the web UI.
 
 use api::names::last_segment;
 use api::v1::service_kind::Kind;
-use api::v1::{
-    BedArea, BedType, Facility, FacilityRecord, ServiceKind, ServiceRecord, ServiceStatus,
-};
+use api::v1::{BedArea, BedType, Facility, ServiceKind, ServiceRecord, ServiceStatus};
 
 /// Builds the record of a ward with a confirmed number of beds. The beds are marked *censable*
 /// (counted in the official inpatient census) in general, burns and psychiatric wards.
@@ -21,23 +19,6 @@ pub fn clinic_record(code: &str, specialty: i32, is_remote: bool) -> ServiceReco
     let kind = if is_remote { Kind::Teleconsultation } else { Kind::Outpatient };
     let kind = Some(ServiceKind { kind: Some(kind(specialty)) });
     ServiceRecord { code: code.to_owned(), kind, ..Default::default() }
-}
-
-/// Returns an import record with the facility's current details and `service` as its only service.
-/// Importing the record adds that service and changes nothing else.
-#[must_use]
-pub fn record_with_service(facility: &Facility, service: ServiceRecord) -> FacilityRecord {
-    FacilityRecord {
-        clues: last_segment(&facility.name).to_owned(),
-        institution_code: last_segment(&facility.institution).to_owned(),
-        display_name: facility.display_name.clone(),
-        level: facility.level,
-        position: facility.position,
-        municipality: facility.municipality,
-        time_zone: facility.time_zone.clone(),
-        services: vec![service],
-        ..Default::default()
-    }
 }
 
 /// Why importing a service would succeed without any effect.

@@ -342,12 +342,6 @@ pub enum MembershipError {
     /// No other voter can lead.
     #[error("no other voter can lead")]
     NoSuccessor,
-    /// The cluster's feature level is too low for the change.
-    #[error("this needs feature level {level}: upgrade every node, then `cupo cluster upgrade`")]
-    FeatureLevelTooLow {
-        /// The required feature level.
-        level: FeatureLevel,
-    },
     /// Another membership change is in progress, or this change timed out. Retrying resumes it.
     #[error("the change is not complete ({reason}): retry to resume it")]
     Incomplete {

@@ -55,7 +55,7 @@ pub(crate) async fn run(node: &Node) {
                 }
             }
         }
-        if !node.replica.is_leader() {
+        if !node.replica.runs_workers() {
             // This node is not the leader, so discard the dispatch state. Whichever node leads next
             // plans from scratch.
             queue = DispatchQueue::default();

@@ -37,7 +37,7 @@ impl<N: Copy + Send + 'static> ScanWorker<N> {
                 _ = closing.wait_for(|closing| *closing) => return,
             }
             pause = idle_delay;
-            if !node.replica.is_leader() {
+            if !node.replica.runs_workers() {
                 continue;
             }
             let view = node.replica.view();

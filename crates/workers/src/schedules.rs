@@ -13,7 +13,7 @@ use crate::scanner::ScanWorker;
 use api::names;
 use calendar::Zone;
 use calendar::schedule::{Calendar, SlotLayout};
-use ledger::model::{Booker, Feature, Moment, Place, Service, ServiceId, SlotId, WaitingEntry};
+use ledger::model::{Booker, Moment, Place, Service, ServiceId, SlotId, WaitingEntry};
 use ledger::operations::{LeaveWaiting, OfferPlace, RollSchedule};
 use ledger::{Operation, View};
 use std::error::Error;
@@ -76,14 +76,8 @@ fn extend_schedule(
     let Some(timetable) = due else { return Ok(None) };
     let zone = zone_of(view, service).ok_or("the facility's time zone is unknown")?;
     let calendar = Calendar { zone, holidays: view.holidays_at(service.facility) };
-    let is_staffed = view.level().supports(Feature::PractitionerResources);
-    let layout = SlotLayout::beyond_horizon(
-        &timetable.schedule,
-        calendar,
-        now,
-        &timetable.horizon,
-        is_staffed,
-    )?;
+    let layout =
+        SlotLayout::beyond_horizon(&timetable.schedule, calendar, now, &timetable.horizon)?;
     let sessions =
         layout.sessions(&timetable.schedule, calendar, timetable.horizon.until.max(now))?;
     Ok(Some(Operation::RollSchedule(RollSchedule {

@@ -4,7 +4,7 @@
 use super::clients::people::{self, institution};
 use super::clock::START_SECONDS;
 use ledger::model::{
-    AgendaId, AgendaShape, Author, BedArea, BedType, Clues, FacilityId, FeatureLevel, Institution,
+    AgendaId, AgendaShape, Author, BedArea, BedType, Clues, FacilityId, Institution,
     InstitutionCode, Moment, Place, Role, ServiceId, ServiceKind, SlotId, Specialty, Text,
 };
 use ledger::operations::{PublishAgenda, PutFacility, PutInstitution, PutService};
@@ -23,7 +23,7 @@ pub const SLOT_CAPACITY: u8 = 2;
 pub const TELECONSULTATION_SERVICE: ServiceId = ServiceId(2 * FACILITY_COUNT);
 
 /// Returns the commands that create the initial data.
-pub fn bootstrap_commands(level: FeatureLevel) -> Vec<Command> {
+pub fn bootstrap_commands() -> Vec<Command> {
     let mut operations = Vec::new();
     for (number, name) in (0..).zip(["IMSS-Bienestar", "IMSS"]) {
         let code = institution(number);
@@ -38,7 +38,7 @@ pub fn bootstrap_commands(level: FeatureLevel) -> Vec<Command> {
     operations.extend((0..FACILITY_COUNT).map(publish_agenda));
     let by_operator =
         |operation| Command { author: Some(operator()), ..Command::without_request_id(operation) };
-    operations.into_iter().map(by_operator).chain(people::bootstrap_commands(level)).collect()
+    operations.into_iter().map(by_operator).chain(people::bootstrap_commands()).collect()
 }
 
 /// Returns the operator who creates the initial data and confirms beds.

@@ -1,8 +1,9 @@
 //! Measures failover time: cuts the leader's power under load and waits for the next booking.
 
 use super::clock::START_SECONDS;
-use super::country::{bootstrap_commands, places};
+use super::country::places;
 use super::mesh::Mesh;
+use super::run::load_initial_data;
 use super::seed::Seed;
 use super::trace::Trace;
 use super::world::World;
@@ -101,7 +102,7 @@ async fn simulate(config: FailoverConfig, seed: Seed) -> FailoverResult {
         machine.election = config.election;
     }
     world.bootstrap().await;
-    load_country(&world).await;
+    assert!(load_initial_data(&world).await, "the initial data must load without faults");
     let micros = u64::try_from(config.stall_duration.as_micros()).unwrap_or(u64::MAX);
     world
         .machines
@@ -132,18 +133,6 @@ async fn simulate(config: FailoverConfig, seed: Seed) -> FailoverResult {
     }
     world.shut_down();
     FailoverResult { gap: tracker.downtime(), spurious_elections, time_before_cut }
-}
-
-async fn load_country(world: &World) {
-    loop {
-        tokio::time::sleep(Duration::from_millis(200)).await;
-        let deadline = Instant::now() + Duration::from_secs(2);
-        if let Some(replica) = world.replicas().first()
-            && replica.propose(bootstrap_commands(replica.view().level()), deadline).await.is_ok()
-        {
-            return;
-        }
-    }
 }
 
 fn newest_term(world: &World) -> u64 {

@@ -65,7 +65,7 @@ impl Nemesis {
 
     /// Injects faults until `until`.
     pub async fn run(&mut self, world: &mut World, until: Instant) {
-        if world.level_raised || world.mutant == Some(Mutant::LevelsLie) {
+        if world.mutant == Some(Mutant::LevelsLie) {
             // Raise the feature level first: it needs all nodes to be reachable, which is rare once
             // faults begin.
             self.raise_level(world).await;
@@ -74,6 +74,9 @@ impl Nemesis {
         while Instant::now() < until {
             if Instant::now() >= middle && world.restore_point.is_none() {
                 world.restore_point = world.disk_image();
+            }
+            if Instant::now() >= middle && !world.level_raised {
+                self.finish_upgrade(world).await;
             }
             let pause = Duration::from_millis(self.rng.random_range(100..=1_200));
             sleep_and_supervise(world, pause).await;
@@ -306,6 +309,13 @@ impl Nemesis {
         stop_gracefully(world, id, &replica).await;
         self.schedule_restart(world, id);
         true
+    }
+
+    /// Upgrades the nodes that still run the last release, and requests the higher level.
+    async fn finish_upgrade(&mut self, world: &mut World) {
+        let outdated = world.machines.iter().filter(|(_, it)| it.level < FeatureLevel::NEWEST);
+        let outdated: Vec<u64> = outdated.map(|(id, _)| *id).collect();
+        self.rolling_upgrade(world, &outdated).await;
     }
 
     /// Performs a rolling upgrade. Returns whether any node was running.

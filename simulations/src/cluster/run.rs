@@ -26,7 +26,6 @@ use super::trace::Trace;
 use super::world::World;
 use ledger::model::{Moment, ReferralId, Revision, Stage};
 use ledger::{Event, View};
-use rand::RngExt;
 use replica::limits::CLOCK_SAMPLE_WINDOW;
 use replica::{CheckpointPolicy, Consistency, Instant, IntegrityReport, LogStatus, Replica};
 use router::ServiceIndex;
@@ -126,7 +125,7 @@ async fn simulate(config: RunConfig, seed: Seed) -> RunResult {
     world.mesh.inbox.set_open(seed.0.is_multiple_of(2));
     world.bootstrap().await;
     let mut result = RunResult::default();
-    if !load_initial_data(&world, seed).await {
+    if !load_initial_data(&world).await {
         let message = String::from("the initial data could not be loaded");
         result.violations.push(Checker::Founding.violation(message));
         result.hash = trace.hash();
@@ -248,20 +247,20 @@ fn spawn_clients(context: &ClientContext, seed: Seed, until: Instant) -> (Tasks,
     (desks, wards)
 }
 
-/// Loads the initial data, and returns whether that succeeded. If all nodes run the newest binary,
-/// usually raises the feature level first, as `cupo cluster init` does.
-async fn load_initial_data(world: &World, seed: Seed) -> bool {
-    let is_newest = world.level_raised && seed.stream("first level").random_ratio(3, 4);
+/// Sets the cluster's feature level and loads the initial data. Returns whether that succeeded.
+pub(super) async fn load_initial_data(world: &World) -> bool {
     for _ in 0..50 {
         tokio::time::sleep(Duration::from_millis(200)).await;
         let Some(replica) = world.replicas().first().cloned() else {
             return false;
         };
         let until = Instant::now() + Duration::from_secs(2);
-        if is_newest && replica.raise_level(Some(operator()), until).await.is_err() {
-            continue;
-        }
-        if replica.propose(bootstrap_commands(replica.view().level()), until).await.is_ok() {
+        let raised = if world.level_raised {
+            replica.raise_level(Some(operator()), until).await.map(drop)
+        } else {
+            replica.raise_to_oldest_served(until).await
+        };
+        if raised.is_ok() && replica.propose(bootstrap_commands(), until).await.is_ok() {
             return true;
         }
     }

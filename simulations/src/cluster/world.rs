@@ -84,9 +84,10 @@ impl World {
             restore_point: None,
         };
         (1..=nodes).for_each(|id| world.add_machine(id));
-        // Start a third of the runs with only the newest binary. The others start with a mix of two
-        // releases, and few of those ever reach the newest feature level.
-        world.level_raised = mutant.is_none() && seed.stream("level").random_ratio(1, 3);
+        // A quarter of the runs cross the last upgrade, and start with a mix of both releases.
+        let is_upgrade =
+            mutant == Some(Mutant::LevelsLie) || seed.stream("level").random_ratio(1, 4);
+        world.level_raised = !is_upgrade;
         let mut rng = seed.stream("programs");
         (1..=nodes).for_each(|id| world.install_binary(id, &mut rng));
         world
@@ -95,7 +96,8 @@ impl World {
     /// Installs one of the two binary versions on a machine, effective from its next start.
     pub fn install_binary(&mut self, id: u64, rng: &mut ChaCha8Rng) {
         let older = rng.random_ratio(1, 2) && !self.level_raised;
-        self.machine(id).level = if older { FeatureLevel::FIRST } else { FeatureLevel::NEWEST };
+        self.machine(id).level =
+            if older { FeatureLevel::OLDEST_SERVED } else { FeatureLevel::NEWEST };
     }
 
     /// Adds a powered-off machine with an empty disk.

@@ -88,7 +88,6 @@ impl Nemesis {
         let voter = |index: usize| (cluster.nodes[index].id, cluster.proxied_address(index));
         client.bootstrap((0..replica).map(voter)).await;
         let nemesis = Self { cluster, client, proxy, replica };
-        nemesis.run("cluster upgrade").await;
         nemesis.add_replica().await;
         nemesis.wait_until_healthy().await;
         nemesis

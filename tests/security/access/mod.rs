@@ -51,7 +51,7 @@ async fn compare_worlds(seed: u64, rounds: usize) {
 }
 
 #[tokio::test]
-#[ignore = "suite: older-upgrades"]
+#[ignore = "suite: known-leaks"]
 async fn worlds_differ_in_release_f12b529() {
     let directory = tempfile::tempdir().expect("a temporary directory");
     let program = unpack_release("f12b529", directory.path());
@@ -69,7 +69,7 @@ async fn worlds_differ_in_release_f12b529() {
 }
 
 #[tokio::test]
-#[ignore = "suite: older-upgrades"]
+#[ignore = "suite: known-leaks"]
 async fn known_leaks_of_release_f12b529_are_found() {
     let directory = tempfile::tempdir().expect("a temporary directory");
     let program = unpack_release("f12b529", directory.path());
@@ -85,7 +85,7 @@ async fn known_leaks_of_release_f12b529_are_found() {
 }
 
 #[tokio::test]
-#[ignore = "suite: older-upgrades"]
+#[ignore = "suite: known-leaks"]
 async fn known_leaks_of_release_bfc1199_are_found() {
     let directory = tempfile::tempdir().expect("a temporary directory");
     let program = unpack_release("bfc1199", directory.path());

@@ -18,9 +18,8 @@ use api::v1::settle_recovery_item_request::Action;
 use api::v1::{
     CommitmentStatus, GetBookingRequest, ReportLostBookingRequest, SettleRecoveryItemRequest,
 };
-use client::{ClientError, call};
+use client::call;
 use std::collections::BTreeSet;
-use tonic::Code;
 use uuid::Uuid;
 
 impl Link<'_> {
@@ -152,7 +151,7 @@ impl Link<'_> {
         };
 
         let call = call!(BackupServiceClient::report_lost_booking, request);
-        match answer_if_supported(self.session.send(call).await)? {
+        match answer(self.session.send(call).await)? {
             Ok(response) => Ok(response.status()),
             Err(reason) => {
                 self.context.note_rejection("lost booking", &request.name, reason);
@@ -171,7 +170,7 @@ impl Link<'_> {
             policy_version: None,
         };
         let call = call!(BackupServiceClient::settle_recovery_item, request);
-        answer_if_supported(self.session.send(call).await).map(drop)
+        answer(self.session.send(call).await).map(drop)
     }
 
     /// Returns the records that make the appointments take their slots again.
@@ -203,17 +202,5 @@ impl Link<'_> {
             Record::Claimed { appointment: key.clone(), claim }
         });
         reset.collect()
-    }
-}
-
-/// Like `answer`, but a cluster of an earlier release, which has no worklist, rejects the call.
-fn answer_if_supported<T>(
-    result: Result<T, ClientError>,
-) -> Result<Result<T, &'static str>, Interruption> {
-    match result {
-        Err(ClientError::Rejected { status, .. }) if status.code() == Code::Unimplemented => {
-            Ok(Err("UNIMPLEMENTED"))
-        }
-        result => answer(result),
     }
 }

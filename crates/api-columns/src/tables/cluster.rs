@@ -87,11 +87,10 @@ sheet! {
             field(|status| Cell::text(status.digest.get(..16).unwrap_or(&status.digest)));
         "problem" t!("column-member-problem") =>
             problem.map_or(Cell::Empty, |texts| Cell::text(texts.into_language(language)));
-        // Servers of the first release do not report feature levels, so show level 1 for them.
         "level" t!("column-member-level") =>
-            field(|status| Cell::Number(status.level.max(1).into()));
+            field(|status| Cell::Number(status.level.into()));
         "known_level" t!("column-member-known-level") =>
-            field(|status| Cell::Number(status.known_level.max(1).into()));
+            field(|status| Cell::Number(status.known_level.into()));
         "state" t!("member-column-state") => member.map_or(Cell::Empty, member_state);
         "site" t!("member-column-site") =>
             member.filter(|it| !it.site.is_empty()).map_or(Cell::Empty, |it| Cell::text(&it.site));

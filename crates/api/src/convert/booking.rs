@@ -6,7 +6,7 @@ use crate::validate::check_count;
 use crate::{free_text, names, time, v1};
 use ledger::limits::{CANDIDATES_MAX, HOLD_ITEMS_MAX, REASON_BYTES_MAX};
 use ledger::model::{
-    CommitmentId, Feature, Moment, MoveOptions, Place, Status, Text, VisitFlags, VisitOptions,
+    CommitmentId, Moment, MoveOptions, Place, Status, Text, VisitFlags, VisitOptions,
 };
 use ledger::operations::{Hold, HoldItem, HoldOrBook, Transfer};
 use ledger::{Granted, View};
@@ -25,10 +25,10 @@ pub fn parse_hold(view: &View, input: &v1::CreateHoldRequest) -> Result<Hold, In
         overcapacity: overcapacity(&input.overcapacity_reason)?,
         triage: request::parse_triage("triage", input.triage)?,
         request_consent: input.ask_person,
-        allow_conflict: allow_conflict_flag(view, input.another),
+        allow_conflict: input.another.then_some(true),
         agreed: parse_agreed_time(input.agreed_time.as_ref())?,
         summary: None,
-        visit: input.visit.and_then(|visit| visit_options(view, visit)),
+        visit: input.visit.and_then(visit_options),
     })
 }
 
@@ -45,32 +45,25 @@ pub fn parse_book_request(view: &View, input: &v1::BookRequest) -> Result<Hold, 
         overcapacity: overcapacity(&input.overcapacity_reason)?,
         triage: request::parse_triage("triage", input.triage)?,
         request_consent: false,
-        allow_conflict: allow_conflict_flag(view, input.another),
+        allow_conflict: input.another.then_some(true),
         agreed: parse_agreed_time(input.agreed_time.as_ref())?,
         summary: None,
-        visit: input.visit.and_then(|visit| visit_options(view, visit)),
+        visit: input.visit.and_then(visit_options),
     })
 }
 
-/// Returns `None` if no option is set. A cluster that cannot warn of a second visit still books it.
-fn visit_options(view: &View, input: v1::VisitOptions) -> Option<Arc<VisitOptions>> {
+/// Returns `None` if no option is set.
+fn visit_options(input: v1::VisitOptions) -> Option<Arc<VisitOptions>> {
     let options = VisitOptions {
         flags: VisitFlags { silent: input.silent, walk_in: input.walk_in, ..VisitFlags::default() },
         overbook: input.walk_in,
-        reject_second_visit: input.reject_second_visit && view.level().supports(Feature::Reception),
+        reject_second_visit: input.reject_second_visit,
     };
     (options != VisitOptions::default()).then(|| Arc::new(options))
 }
 
 fn parse_agreed_time(input: Option<&prost_types::Timestamp>) -> Result<Option<Moment>, FieldError> {
     input.map(|agreed| time::moment("agreed_time", agreed)).transpose()
-}
-
-/// Converts the request's `another` flag, which lets a patient have a second, conflicting booking.
-/// If the cluster's feature level does not reject such conflicts yet, the flag has no effect, so it
-/// is left unset.
-fn allow_conflict_flag(view: &View, input: bool) -> Option<bool> {
-    (input && view.level().supports(Feature::PatientConflicts)).then_some(true)
 }
 
 /// Parses a request to transfer a booking.
@@ -81,10 +74,7 @@ pub fn parse_transfer(
     view: &View,
     input: &v1::TransferBookingRequest,
 ) -> Result<Transfer, InputError> {
-    let options = MoveOptions {
-        overbook: input.overbook,
-        keep_arrival: input.keep_arrival && view.level().supports(Feature::Reception),
-    };
+    let options = MoveOptions { overbook: input.overbook, keep_arrival: input.keep_arrival };
     Ok(Transfer {
         commitment: names::commitment("name", &input.name)?,
         candidates: parse_candidates(view, &input.candidates)?,

@@ -8,15 +8,14 @@ use crate::{names, time, v1};
 use i18n::t;
 use ledger::limits::{REPORT_EXCEPTIONS_MAX, SILENT_AFTER_SECONDS, STALE_AFTER_SECONDS};
 use ledger::model::{
-    Bed, BedCount, BedState, Board, Feature, Moment, Prehashed, Registered, Service, ServiceId,
-    Text, Ward,
+    Bed, BedCount, BedState, Board, Moment, Prehashed, Registered, Service, ServiceId, Text, Ward,
 };
 use ledger::operations::{Acknowledge, CountBeds, Report};
 use ledger::{Rejection, View};
 use prost_types::Timestamp;
 use std::collections::BTreeMap;
 
-/// Parses a ward's bed report. Its board is dropped if the feature level does not support boards.
+/// Parses a ward's bed report.
 ///
 /// # Errors
 /// Fails if a field is invalid or names an unknown resource.
@@ -29,7 +28,6 @@ pub fn parse_report(view: &View, input: &v1::Report) -> Result<Report, InputErro
     };
     check_max_count("exceptions", input.exceptions.len(), REPORT_EXCEPTIONS_MAX)?;
     let board = parse_board(&input.board)?;
-    let board = if view.level().supports(Feature::BedBoards) { board } else { None };
     let beds = input.beds.as_ref();
     Ok(Report {
         service,

@@ -73,7 +73,7 @@ pub fn parse_edit(
     }
 
     let facility = names::facility(view, "name", &input.name)?;
-    let expected = request::expected_revision(view, input.expected_revision);
+    let expected = request::expected_revision(input.expected_revision);
     Ok(EditFacility { facility, edit, expected })
 }
 

@@ -145,7 +145,7 @@ pub fn parse_on_call(view: &View, input: &v1::PutOnCallRequest) -> Result<PutOnC
         phones: phones.collect::<Result<_, _>>()?,
         entrance: parse_visible_text("on_call.entrance", entrance)?,
     };
-    let expected = request::expected_revision(view, input.expected_revision);
+    let expected = request::expected_revision(input.expected_revision);
     Ok(PutOnCall { facility, on_call, expected })
 }
 

@@ -350,8 +350,7 @@ fn commitment_change(
             with_crossing(booked, crossing.as_ref())
         }
         EventKind::Extended { commitment, deadline, is_booking } => {
-            // Below feature level 12, the event does not say. All nodes must describe it alike, and
-            // releases up to 1.1.0 report a hold.
+            // An event from below feature level 12 does not say, and counts as a hold's.
             let status = if *is_booking == Some(true) { Status::Booked } else { Status::Held };
             change_from_view(view, Kind::Extended, *commitment, status, *deadline)
         }

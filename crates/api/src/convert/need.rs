@@ -44,10 +44,7 @@ pub fn storable(view: &View, need: Need) -> Need {
     if view.level().supports(Feature::PathwayAnswers) {
         return need;
     }
-    if view.level().supports(Feature::WardTable) {
-        return need.with_pathway_answer(None);
-    }
-    Need { traits: None, ..need }
+    need.with_pathway_answer(None)
 }
 
 /// Checks a need against the policy, and against the table of wards.

@@ -23,8 +23,7 @@ pub fn is_emergency(policy: Option<&v1::Policy>, triage: i32) -> bool {
 }
 
 /// Fills in the time limits that `policy` omits from `active`, and removes those that are zero. A
-/// client of an earlier release drops these fields when it edits a policy, and must not remove
-/// them.
+/// client that does not know a limit must not remove it by omitting it.
 pub fn keep_omitted_limits(policy: &mut v1::Policy, active: Option<&v1::Policy>) {
     for rule in &mut policy.pathways {
         let mut rules = active.into_iter().flat_map(|it| &it.pathways);

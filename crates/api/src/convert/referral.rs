@@ -7,8 +7,8 @@ use crate::{names, time, v1};
 use ledger::View;
 use ledger::limits::OFFER_CANDIDATES_MAX;
 use ledger::model::{
-    Acceptance, DeclineReason, FacilityId, Feature, Intake, Moment, Need, Place, Position,
-    ReturnReason, Stage, Suggestion, Triage,
+    Acceptance, DeclineReason, FacilityId, Intake, Moment, Need, Place, Position, ReturnReason,
+    Stage, Suggestion, Triage,
 };
 use ledger::operations::{
     AdvanceReferral, AnswerOffer, CloseReferral, EarlyCloseReason, InitialOffering, OfferReply,
@@ -33,7 +33,6 @@ pub fn parse_request(
     let triage = request::parse_triage("triage", input.triage)?;
     need::check(view, &need, triage)?;
 
-    let allows_conflict = input.another && view.level().supports(Feature::DirectTransfers);
     Ok(RequestReferral {
         origin,
         person: request::parse_person_id("person", &input.person)?,
@@ -43,7 +42,7 @@ pub fn parse_request(
         known_at: resolve_facility(view, "known_at", &input.known_at)?,
         initial_offering: InitialOffering::default(),
         summary: None,
-        allow_conflict: allows_conflict.then_some(true),
+        allow_conflict: input.another.then_some(true),
     })
 }
 
@@ -307,11 +306,7 @@ pub fn parse_set_intake(
     let missing = || FieldError::new("intake", Problem::Missing);
     let intake_input = input.intake.as_ref().ok_or_else(missing)?;
     let intake = parse_intake(intake_input).map_err(|error| error.within("intake"))?;
-    Ok(SetIntake {
-        service,
-        intake,
-        expected: request::expected_revision(view, input.expected_revision),
-    })
+    Ok(SetIntake { service, intake, expected: request::expected_revision(input.expected_revision) })
 }
 
 fn parse_intake(input: &v1::Intake) -> Result<Intake, FieldError> {

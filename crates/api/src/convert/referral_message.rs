@@ -6,9 +6,9 @@ use crate::convert::{
 use crate::{names, time, v1};
 use ledger::View;
 use ledger::model::{
-    BasisKind, CloseReason, CommitmentId, Decision, FacilityId, Feature, Moment, Offer,
-    OfferAnswer, OfferKind, Place, RankedCandidate, Referral, ReferralId, ServiceClass, ServiceId,
-    Stage, Status, Triage,
+    BasisKind, CloseReason, CommitmentId, Decision, FacilityId, Moment, Offer, OfferAnswer,
+    OfferKind, Place, RankedCandidate, Referral, ReferralId, ServiceClass, ServiceId, Stage,
+    Status, Triage,
 };
 
 /// Converts a referral with the details that depend neither on the caller nor on a search.
@@ -110,7 +110,7 @@ pub fn summary_message(view: &View, id: ReferralId, referral: &Referral) -> v1::
         needs_onset: referral.awaits_bed() && referral.need.lacks_onset(),
         routine: referral.is_routine(),
         question_open: view.has_open_question(referral),
-        reopen_deadline_time: reopen_deadline(view, referral),
+        reopen_deadline_time: referral.reopen_deadline().and_then(time::timestamp),
         consent_due_time: consent_due(view, referral).and_then(to_timestamp),
         replying_facility: facility(view.replying_facility(referral)),
         expected_time: to_timestamp(referral.expected_arrival),
@@ -136,11 +136,6 @@ fn consent_due(view: &View, referral: &Referral) -> Option<Moment> {
     booking.extras().decision_deadline
 }
 
-fn reopen_deadline(view: &View, referral: &Referral) -> Option<prost_types::Timestamp> {
-    let is_supported = view.level().supports(Feature::ReferralReopening);
-    referral.reopen_deadline().filter(|_| is_supported).and_then(time::timestamp)
-}
-
 /// Converts an offer for the facility that must answer it. The result does not identify the
 /// patient.
 #[must_use]
@@ -163,8 +158,7 @@ pub fn pending_offer_message(
         routine: referral.is_routine(),
         working_days_left,
         question_open: asked.answer == OfferAnswer::Open && view.has_open_question(referral),
-        reopenable: view.level().supports(Feature::RoutineReferrals)
-            && referral.can_reopen(asked, now),
+        reopenable: referral.can_reopen(asked, now),
     }
 }
 

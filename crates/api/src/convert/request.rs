@@ -4,10 +4,9 @@ use crate::input::{FieldError, Problem};
 use crate::limits::PERSON_ID_BYTES;
 use crate::v1;
 use crate::validate::parse_enum;
-use ledger::View;
 use ledger::model::{
-    Author, Basis, ExpectedRevision, Feature, Moment, PersonId, PolicyVersion, Revision, Role,
-    Triage, uuid_millis,
+    Author, Basis, ExpectedRevision, Moment, PersonId, PolicyVersion, Revision, Role, Triage,
+    uuid_millis,
 };
 use prost::bytes::Bytes;
 use std::num::NonZeroU128;
@@ -41,12 +40,9 @@ pub const fn row_uuid(batch: u128, row: u32) -> u128 {
     (batch & !RANDOM_BITS_MASK) | random
 }
 
-/// Converts an expected revision. It is dropped if the cluster does not record changes yet.
+/// Converts an expected revision.
 #[must_use]
-pub fn expected_revision(view: &View, input: Option<u64>) -> Option<ExpectedRevision> {
-    if !view.level().supports(Feature::ExpectedRevisions) {
-        return None;
-    }
+pub fn expected_revision(input: Option<u64>) -> Option<ExpectedRevision> {
     input.map(|read| ExpectedRevision { read: Revision(read) })
 }
 

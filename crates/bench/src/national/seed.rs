@@ -34,12 +34,7 @@ pub async fn run_in_child(
     command.args(all_traffic.then_some("--all-traffic"));
     command.stdout(Stdio::piped());
 
-    // Earlier releases reject the request to exit with their parent.
-    let child = match program {
-        Some(_) => command.kill_on_drop(true).spawn()?,
-        None => spawn_child(&mut command)?,
-    };
-    let output = child.wait_with_output().await?;
+    let output = spawn_child(&mut command)?.wait_with_output().await?;
     if !output.status.success() {
         return Err(io::Error::other(format!("generating the country failed: {}", output.status)));
     }

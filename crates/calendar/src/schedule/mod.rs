@@ -46,37 +46,6 @@ impl Calendar<'_> {
     }
 }
 
-/// Generates all slots from `now` to the schedule's horizon, or to `open_until` if that is later,
-/// so that slots that are already open stay open.
-///
-/// # Errors
-/// Fails if a shift has no slots or exceeds a limit.
-pub fn expand_schedule(
-    schedule: &Schedule,
-    calendar: Calendar<'_>,
-    now: Moment,
-    open_until: Moment,
-) -> Result<(Horizon, Vec<AgendaShape>), PatternError> {
-    let layout = SlotLayout::new(schedule, calendar, now, open_until, false)?;
-    Ok((layout.horizon, layout.shapes))
-}
-
-/// Extends a schedule's booking window as time passes. Generates the slots between the current
-/// horizon (the time until which slots are open for booking) and the horizon that is due at `now`,
-/// and returns them with the new horizon.
-///
-/// # Errors
-/// Same as [`expand_schedule`].
-pub fn roll_horizon(
-    schedule: &Schedule,
-    calendar: Calendar<'_>,
-    now: Moment,
-    current: &Horizon,
-) -> Result<(Horizon, Vec<AgendaShape>), PatternError> {
-    let layout = SlotLayout::beyond_horizon(schedule, calendar, now, current, false)?;
-    Ok((layout.horizon, layout.shapes))
-}
-
 /// The slots generated from a schedule, up to a horizon (the time until which slots are open for
 /// booking).
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -86,49 +55,45 @@ pub struct SlotLayout {
     /// The slots, ordered by practitioner and then by time. Each shape is one row: a run of evenly
     /// spaced slots from one shift on one day.
     pub shapes: Vec<AgendaShape>,
-    /// The practitioner of each entry of `shapes`, if slots were generated per practitioner and the
-    /// schedule names any.
+    /// The practitioner of each entry of `shapes`, if the schedule names any.
     pub practitioners: Option<Practitioners>,
 }
 
 impl SlotLayout {
-    /// Like [`expand_schedule`]. With `by_practitioner`, each practitioner gets their own slots,
-    /// which may overlap those of the others.
+    /// Generates all slots from `now` to the schedule's horizon, or to `open_until` if that is
+    /// later, so that slots that are already open stay open. Each practitioner gets their own
+    /// slots, which may overlap those of the others.
     ///
     /// # Errors
-    /// Same as [`expand_schedule`].
+    /// Fails if a shift has no slots or exceeds a limit.
     pub fn new(
         schedule: &Schedule,
         calendar: Calendar<'_>,
         now: Moment,
         open_until: Moment,
-        by_practitioner: bool,
     ) -> Result<Self, PatternError> {
         let horizon = Horizon { until: open_until, ..Horizon::default() };
-        extend(schedule, calendar, [now, now], horizon, by_practitioner)
+        extend(schedule, calendar, [now, now], horizon)
     }
 
-    /// Generates the slots that are due to open beyond the current booking horizon, like
-    /// [`roll_horizon`]. With `by_practitioner`, each practitioner gets their own slots.
+    /// Generates the slots that are due to open beyond the current horizon at `now`.
     ///
     /// # Errors
-    /// Same as [`expand_schedule`].
+    /// Same as [`SlotLayout::new`].
     pub fn beyond_horizon(
         schedule: &Schedule,
         calendar: Calendar<'_>,
         now: Moment,
         current: &Horizon,
-        by_practitioner: bool,
     ) -> Result<Self, PatternError> {
         let mut current = current.clone();
         let past = current.offsets.partition_point(|offset| offset.from <= now);
         current.offsets.drain(..past.saturating_sub(1));
-        extend(schedule, calendar, [now, current.until.max(now)], current, by_practitioner)
+        extend(schedule, calendar, [now, current.until.max(now)], current)
     }
 
     /// Returns the sessions (occurrences of a shift) that have quotas or allow overbooking, from
-    /// `from` to the end of this layout. If the layout's slots were generated per practitioner, the
-    /// sessions are too.
+    /// `from` to the end of this layout.
     ///
     /// # Errors
     /// Same as [`sessions`].
@@ -140,7 +105,7 @@ impl SlotLayout {
     ) -> Result<Option<Sessions>, PatternError> {
         let mut list = Vec::new();
         let overbooking = schedule.overbooking.unwrap_or(0);
-        for lane in ShiftGroup::from_schedule(schedule, self.practitioners.is_some()) {
+        for lane in ShiftGroup::from_schedule(schedule) {
             let span = [from, self.horizon.until];
             list.extend(shift_group_sessions(schedule, calendar, lane, span)?);
         }
@@ -153,7 +118,6 @@ fn extend(
     calendar: Calendar<'_>,
     [now, from]: [Moment; 2],
     mut horizon: Horizon,
-    by_practitioner: bool,
 ) -> Result<SlotLayout, PatternError> {
     let zone = calendar.zone;
     let today = zone.to_local(now).date.day_number();
@@ -165,7 +129,7 @@ fn extend(
     let offsets = utc_offsets(zone, from, horizon.until);
     let mut shapes = Vec::new();
     let mut practitioners = None::<Practitioners>;
-    for lane in ShiftGroup::from_schedule(schedule, by_practitioner) {
+    for lane in ShiftGroup::from_schedule(schedule) {
         shapes.extend(slot_rows(schedule, calendar, lane, &offsets, [from, horizon.until])?);
         if let ShiftGroup::Practitioner(number) = lane {
             practitioners.get_or_insert_default().numbers.resize(shapes.len(), number.unwrap_or(0));
@@ -468,7 +432,7 @@ fn starts_on(shift: &Shift, day: Day) -> bool {
 /// Returns whether an extra session has at least one slot left after closures and absences.
 ///
 /// # Errors
-/// Same as [`expand_schedule`].
+/// Same as [`SlotLayout::new`].
 pub fn has_slots(extra: Shift, closures: &[Closure], zone: Zone) -> Result<bool, PatternError> {
     let alone =
         Schedule { extras: vec![extra], closures: closures.to_vec(), ..Schedule::default() };
@@ -478,7 +442,8 @@ pub fn has_slots(extra: Shift, closures: &[Closure], zone: Zone) -> Result<bool,
     Ok(!slot_rows(&alone, zone.into(), ShiftGroup::All, &[], span)?.is_empty())
 }
 
-/// Like [`find_overlap`], except that the shifts of different practitioners may overlap.
+/// Returns two shifts that overlap within the next two years, and the first day on which they do.
+/// The shifts of different practitioners may overlap.
 #[must_use]
 pub fn find_practitioner_overlap(shifts: &[Shift], today: Day) -> Option<([usize; 2], LocalDate)> {
     let practitioners: BTreeSet<_> = shifts.iter().map(|shift| shift.practitioner).collect();
@@ -493,7 +458,7 @@ pub fn find_practitioner_overlap(shifts: &[Shift], today: Day) -> Option<([usize
 /// Returns the indices of two shifts that overlap within the next two years, and the first day on
 /// which they do.
 #[must_use]
-pub fn find_overlap(shifts: &[Shift], today: Day) -> Option<([usize; 2], LocalDate)> {
+pub(crate) fn find_overlap(shifts: &[Shift], today: Day) -> Option<([usize; 2], LocalDate)> {
     let mut sessions = Vec::new();
     for day in (today.0..today.0.saturating_add(PATTERN_DAYS_MAX)).map(Day) {
         let minute = |minute| u32::from(day.0) * u32::from(DAY_MINUTES) + u32::from(minute);

@@ -1,11 +1,31 @@
 //! Tests slot generation from schedules, in local time.
 
 use crate::schedule::{
-    Calendar, SlotLayout, expand_schedule, find_overlap, find_practitioner_overlap, has_slots,
-    is_closed_at, moment_at_minute, roll_horizon,
+    Calendar, SlotLayout, find_overlap, find_practitioner_overlap, has_slots, is_closed_at,
+    moment_at_minute,
 };
-use crate::{LocalDate, LocalTime, MEXICAN_ZONES, Zone, official_holiday_on};
-use ledger::model::{AgendaShape, Closure, Day, Holiday, Moment, Schedule, Shift, Text};
+use crate::{LocalDate, LocalTime, MEXICAN_ZONES, PatternError, Zone, official_holiday_on};
+use ledger::model::{AgendaShape, Closure, Day, Holiday, Horizon, Moment, Schedule, Shift, Text};
+
+type Expanded = Result<(Horizon, Vec<AgendaShape>), PatternError>;
+
+fn expand_schedule(
+    schedule: &Schedule,
+    calendar: Calendar<'_>,
+    now: Moment,
+    open: Moment,
+) -> Expanded {
+    SlotLayout::new(schedule, calendar, now, open).map(|layout| (layout.horizon, layout.shapes))
+}
+
+fn roll_horizon(
+    schedule: &Schedule,
+    calendar: Calendar<'_>,
+    now: Moment,
+    current: &Horizon,
+) -> Expanded {
+    SlotLayout::beyond_horizon(schedule, calendar, now, current).map(|it| (it.horizon, it.shapes))
+}
 
 /// One slot at 8:00 on every day.
 const DAILY_SHIFT: Shift = Shift {
@@ -211,7 +231,7 @@ fn extra_session_substitutes_unless_shifts_run_in_parallel() {
             ..schedule_with(DAILY_SHIFT, 0)
         };
         let now = moment(tijuana(), "2027-03-13", "06:00");
-        let layout = SlotLayout::new(&schedule, tijuana().into(), now, Moment::ZERO, true).unwrap();
+        let layout = SlotLayout::new(&schedule, tijuana().into(), now, Moment::ZERO).unwrap();
         layout.practitioners.unwrap().numbers
     };
     assert_eq!(practitioners(&[of(7)], of(9)), [9]);

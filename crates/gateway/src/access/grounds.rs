@@ -5,7 +5,7 @@ use super::resource::Resource;
 use super::viewer::Viewer;
 use ledger::Rejection;
 use ledger::model::{
-    Basis, Case, DetailField, Feature, InstitutionCode, PersonId, Purpose, Role, Status, StudyId,
+    Basis, Case, DetailField, InstitutionCode, PersonId, Purpose, Role, Status, StudyId,
 };
 
 /// A staff member's relationship to a resource.
@@ -228,9 +228,8 @@ impl Viewer<'_> {
     fn may_feed(&self, institution: InstitutionCode) -> bool {
         let Self { view, author, .. } = *self;
         let is_listed = view.policy().is_some_and(|(_, it)| it.feed_senders().contains(&author));
-        let can_list = view.level().supports(Feature::AffiliationFeeders);
 
         self.caller.acting_institution(view, Some(institution)).is_ok()
-            && (author.role == Role::Operator || is_listed || !can_list)
+            && (author.role == Role::Operator || is_listed)
     }
 }

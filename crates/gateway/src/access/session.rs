@@ -9,8 +9,7 @@ use crate::errors::ApiError;
 use api::v1::ErrorReason;
 use auth::{AuthError, Caller, SessionOrigin};
 use ledger::model::{
-    Author, CitizenSession, DetailField, DeviceSession, Feature, Moment, PersonId,
-    RepresentationKind, Role,
+    Author, CitizenSession, DetailField, DeviceSession, Moment, PersonId, RepresentationKind, Role,
 };
 use ledger::{Rejection, View};
 use std::fmt::Display;
@@ -139,7 +138,7 @@ impl CallerIdentity {
         Some(clerk)
     }
 
-    /// Returns the session as the ledger records it, if the feature level supports that.
+    /// Returns the session as the ledger records it.
     pub fn citizen_session(&self, view: &View) -> Option<CitizenSession> {
         let session = match self.origin()? {
             SessionOrigin::Provider => return None,
@@ -149,7 +148,7 @@ impl CallerIdentity {
                 CitizenSession::AtCounter { clerk, facility }
             }
         };
-        view.level().supports(Feature::SessionOrigins).then_some(session)
+        Some(session)
     }
 
     /// Whether the caller is the patient, and not a representative or a clerk in their name.

@@ -2,6 +2,7 @@
 
 use super::admitted::{AdmissionDelay, Admitted, InvalidCredentials};
 use super::expiring_certificates::ExpiringCertificates;
+use super::level_guard::{UPGRADE_METHODS, check_level_is_served};
 use super::low_priority::LowPriorityQueue;
 use super::origin::Origin;
 use super::queue::{CallPermit, CallQueue};
@@ -149,6 +150,10 @@ impl Admission {
         }
         if let Some(slot) = slot {
             slot.get_or_init(|| authentication);
+        }
+        let path = request.uri().path();
+        if !STATUS_METHODS.contains(&path) && !UPGRADE_METHODS.contains(&path) {
+            check_level_is_served(&self.replica, arrival + max_wait).await?;
         }
         // The call has already been counted against the rate limit, so cap its delay: a call with a
         // short deadline then proceeds early instead of failing.

@@ -12,6 +12,7 @@ mod bucket;
 mod deadline;
 mod expiring_certificates;
 mod layer;
+pub(crate) mod level_guard;
 mod low_priority;
 mod origin;
 pub(crate) mod policy_guard;

@@ -1,7 +1,7 @@
 //! Keeps a cluster without a policy from booking, because it would check no legal basis and know no
 //! pathway.
 //!
-//! The gateway has this rule, since such a cluster can be at any feature level. A policy is never
+//! The gateway has this rule, since it also applies at feature level 12. A policy is never
 //! removed, so the check cannot race with the commit.
 
 use crate::errors::ApiError;

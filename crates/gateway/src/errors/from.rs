@@ -204,9 +204,6 @@ impl From<MembershipError> for ApiError {
             MembershipError::NoSuccessor => {
                 (Code::FailedPrecondition, t!("member-no-successor").into())
             }
-            MembershipError::FeatureLevelTooLow { level } => {
-                return Rejection::UpgradeUnfinished { level: *level }.into();
-            }
             MembershipError::Incomplete { reason } => {
                 (Code::Unavailable, t!("api-change-not-complete", reason))
             }

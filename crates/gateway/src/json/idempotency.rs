@@ -12,7 +12,7 @@
 //! 3. The request id is derived from the winning claim. It has that claim's timestamp, so both
 //!    expire together.
 //!
-//! This adds no state to the ledger and works at every feature level.
+//! This adds no state to the ledger.
 
 use crate::access::{Authentication, CallerIdentity};
 use crate::errors::ApiError;

@@ -190,7 +190,7 @@ metrics! {
         RETENTION_GRACE: Gauge "cupo_retention_grace_seconds" [setting]
             "The time until a retention that the policy shortened starts to destroy data.";
         POLICY_MISSING: Gauge "cupo_policy_setting_missing" [setting]
-            "1 for each safety setting that the policy lacks and the feature level supports.";
+            "1 for each safety setting that the policy lacks.";
         POLICY_INSTALLED: Gauge "cupo_policy_installed" []
             "1 if the cluster has a policy, without which it books nobody.";
         POLICY_UNAPPROVED: Gauge "cupo_policy_rule_unapproved" [rule]

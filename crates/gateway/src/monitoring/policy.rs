@@ -15,7 +15,7 @@ pub(super) fn add(samples: &mut Samples, view: &View, now: Moment) {
             api::time::text(Moment::from_seconds(start.seconds()));
     }
 
-    for setting in missing_settings(policy, view.level()) {
+    for setting in missing_settings(policy) {
         samples.add(POLICY_MISSING, &[setting], true);
     }
     for rule in unapproved_rules(policy, view.level()) {
@@ -40,7 +40,7 @@ fn unapproved_rules(policy: &Policy, level: FeatureLevel) -> Vec<&'static str> {
 
 /// Returns the safety settings that a policy from an earlier release lacks, because an upgrade
 /// never changes the policy. Add to this list whenever the shipped policy gains such a setting.
-fn missing_settings(policy: &Policy, level: FeatureLevel) -> Vec<&'static str> {
+fn missing_settings(policy: &Policy) -> Vec<&'static str> {
     let pathways = || policy.pathways.iter().flat_map(|table| &table.rules);
     let lacks_onset =
         pathways().any(|it| it.pathway == Pathway::Stroke && it.onset_limit_seconds.is_none());
@@ -48,24 +48,14 @@ fn missing_settings(policy: &Policy, level: FeatureLevel) -> Vec<&'static str> {
     let referral = &policy.referral;
 
     let settings = [
-        ("overdue_within", None, policy.overdue_seconds.is_none()),
-        ("referral.overcapacity", None, referral.overcapacity.is_none()),
-        ("enforce_jobs", Some(Feature::JobPermissions), policy.enforce_jobs.is_none()),
-        (
-            "referral.routine_working_days",
-            Some(Feature::RoutineReferrals),
-            referral.routine_working_days.is_none(),
-        ),
-        ("pathways.within_onset", Some(Feature::PathwayOnset), lacks_onset),
-        ("pathways.door_to_treatment", Some(Feature::DoorToTreatment), lacks_door),
+        ("overdue_within", policy.overdue_seconds.is_none()),
+        ("referral.overcapacity", referral.overcapacity.is_none()),
+        ("enforce_jobs", policy.enforce_jobs.is_none()),
+        ("referral.routine_working_days", referral.routine_working_days.is_none()),
+        ("pathways.within_onset", lacks_onset),
+        ("pathways.door_to_treatment", lacks_door),
     ];
-    settings
-        .into_iter()
-        .filter(|(_, feature, is_missing)| {
-            *is_missing && feature.is_none_or(|it| level.supports(it))
-        })
-        .map(|(setting, ..)| setting)
-        .collect()
+    settings.into_iter().filter_map(|(setting, is_missing)| is_missing.then_some(setting)).collect()
 }
 
 #[cfg(test)]
@@ -86,14 +76,17 @@ mod tests {
     }
 
     #[test]
-    fn policy_of_an_earlier_release_lacks_the_settings_that_the_level_supports() {
-        assert_eq!(missing_settings(&shipped_without(&[]), FeatureLevel::NEWEST), [""; 0]);
+    fn policy_of_an_earlier_release_lacks_the_later_settings() {
+        assert_eq!(missing_settings(&shipped_without(&[])), [""; 0]);
 
         let old = shipped_without(&["enforce_jobs", "routine_", "within_onset", "door_to_"]);
-        let at_eleven = ["enforce_jobs", "referral.routine_working_days", "pathways.within_onset"];
-        assert_eq!(missing_settings(&old, FeatureLevel(10)), [""; 0]);
-        assert_eq!(missing_settings(&old, FeatureLevel(11)), at_eleven);
-        assert_eq!(missing_settings(&old, FeatureLevel(12))[3..], ["pathways.door_to_treatment"]);
+        let expected = [
+            "enforce_jobs",
+            "referral.routine_working_days",
+            "pathways.within_onset",
+            "pathways.door_to_treatment",
+        ];
+        assert_eq!(missing_settings(&old), expected);
     }
 
     #[test]

@@ -10,9 +10,7 @@ use api::convert::{commitment, request, schedule};
 use api::{FieldError, InputError, Problem, names, time, v1};
 use calendar::{DAY_MINUTES, Hours, Zone};
 use ledger::limits::{WAITING_OFFERS_MAX, WAITING_SECONDS_MAX, WEEK_SECONDS};
-use ledger::model::{
-    CommitmentId, Feature, Moment, PersonId, ServiceId, WaitingEntry, WaitingHours,
-};
+use ledger::model::{CommitmentId, Moment, PersonId, ServiceId, WaitingEntry, WaitingHours};
 use ledger::operations::{Attend, Cancel, CancelVisit, Exchange, JoinWaiting, LeaveWaiting};
 use ledger::{Operation, Rejection, View};
 use prost::bytes::Bytes;
@@ -29,19 +27,19 @@ pub(super) async fn confirm_attendance(
     let attending =
         input.attending.ok_or_else(|| FieldError::new("attending", Problem::Missing))?;
 
-    let operation = |view: &View, input: &v1::ConfirmAttendanceRequest| {
+    let operation = |_: &View, input: &v1::ConfirmAttendanceRequest| {
         if attending {
             Ok(Operation::Attend(Attend { commitment }))
         } else {
-            Ok(cancellation(view, commitment, input.visit_only))
+            Ok(cancellation(commitment, input.visit_only))
         }
     };
     gateway.change_without_result(call, input, operation).await
 }
 
 /// Returns the operation that cancels a booking with its group, or only with its visit.
-pub(super) fn cancellation(view: &View, commitment: CommitmentId, visit_only: bool) -> Operation {
-    if visit_only && view.level().supports(Feature::SingleVisitAnswers) {
+pub(super) const fn cancellation(commitment: CommitmentId, visit_only: bool) -> Operation {
+    if visit_only {
         Operation::CancelVisit(CancelVisit { commitment })
     } else {
         Operation::Cancel(Cancel { commitment })

@@ -18,8 +18,7 @@ use api::convert::{agenda, capacity, place};
 use api::{FieldError, InputError, Problem, names, time, v1};
 use calendar::Hours;
 use ledger::model::{
-    Agenda, AgendaId, Booker, Feature, Moment, Place, PresenceReport, PresenceSignal, ServiceId,
-    SlotId,
+    Agenda, AgendaId, Booker, Moment, Place, PresenceReport, PresenceSignal, ServiceId, SlotId,
 };
 use ledger::operations::{PublishAgenda, WithdrawAgenda};
 use ledger::{Done, Operation, Rejection, View};
@@ -55,9 +54,8 @@ impl CapacityService for CapacityHandler {
         request: Request<Streaming<v1::StreamCapacityRequest>>,
     ) -> Result<Response<Self::StreamCapacityStream>, Status> {
         let payer = streams::rate_limit_key(&request);
-        let program = facility::Program::of(request.metadata());
         let (call, messages) = self.0.begin(request)?;
-        call.respond(facility::open(&self.0, call, payer, program, messages))
+        call.respond(facility::open(&self.0, call, payer, messages))
     }
 
     async fn withdraw_agenda(
@@ -97,9 +95,7 @@ async fn report_presence(
     gateway.replica.with_latest_view(|view| {
         let facility = names::facility(view, "name", &input.name)?;
         gateway.check_access(call, view, &Resource::Facility(facility))?;
-        if view.level().supports(Feature::FacilityPresence) {
-            gateway.presence.add(PresenceReport { facility, signal, screen: input.screen });
-        }
+        gateway.presence.add(PresenceReport { facility, signal, screen: input.screen });
         Ok(v1::ReportPresenceResponse {})
     })
 }

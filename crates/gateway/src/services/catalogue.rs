@@ -12,8 +12,7 @@ use api::convert::{catalogue, place, request};
 use api::{FieldError, InputError, MutatingRequest, Problem, names, outcome, v1};
 use calendar::Zone;
 use ledger::model::{
-    Facility, FacilityId, FacilityStatus, Feature, InstitutionCode, Position, RequestId,
-    ServiceKind,
+    Facility, FacilityId, FacilityStatus, InstitutionCode, Position, RequestId, ServiceKind,
 };
 use ledger::operations::{
     AddService, CloseFacility, CloseService, ConfirmCapacity, MergeFacility, PutFacility,
@@ -141,9 +140,9 @@ impl CatalogueService for CatalogueHandler {
         &self,
         request: Request<v1::PutInstitutionRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        let operation = |view: &View, input: &v1::PutInstitutionRequest| {
+        let operation = |_: &View, input: &v1::PutInstitutionRequest| {
             let mut put = catalogue::parse_institution(input.institution.as_ref())?;
-            put.expected = request::expected_revision(view, input.expected_revision);
+            put.expected = request::expected_revision(input.expected_revision);
             Ok(Operation::PutInstitution(put))
         };
         self.0.handle_change(request, operation).await
@@ -177,17 +176,13 @@ async fn import(
     let caller = gateway.caller_context(call)?;
     let policy = request::expected_policy_version(MutatingRequest::policy_version(input));
     let view = gateway.replica.view();
-    let level = view.level();
     let mut outcomes = Vec::new();
     let mut commands = Vec::new();
     let mut proposed_rows = Vec::new();
     for (row, sequence) in input.facilities.iter().zip(1_u32..) {
         match read_row(&view, row) {
             Err(error) => outcomes.push(outcome::invalid_input(sequence.into(), &error.into())),
-            Ok(mut put) => {
-                // Drop the facility's address if the cluster's feature level does not support
-                // addresses yet, so that the same file can be imported during an upgrade.
-                put.profile.address.take_if(|_| !level.supports(Feature::FacilityAddresses));
+            Ok(put) => {
                 proposed_rows.push(outcomes.len());
                 outcomes.push(v1::Outcome { sequence: sequence.into(), ..Default::default() });
                 let request = RequestId::Unique(request::row_uuid(batch, sequence));

@@ -55,7 +55,15 @@ impl ClusterService for ClusterHandler {
             read_member(Some(member)).map_err(|error| error.within_item("members", index))
         };
         let members: Result<Vec<_>, _> = input.members.iter().enumerate().map(read).collect();
-        let change = async { Ok(self.0.replica.initialize(members?).await?) };
+        let change = async {
+            self.0.replica.initialize(members?).await?;
+            // The cluster exists even if this fails, and `Upgrade` repeats it.
+            if let Err(error) = self.0.replica.raise_level(call.caller.author, call.deadline).await
+            {
+                tracing::warn!(%error, "the new cluster is not at the newest feature level");
+            }
+            Ok(())
+        };
         call.respond(self.apply_membership_change(&call, change).await)
     }
 

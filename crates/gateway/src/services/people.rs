@@ -14,7 +14,7 @@ use api::convert::{person, request};
 use api::v1::ErrorReason;
 use api::{FieldError, InputError, MutatingRequest, Problem, time, v1};
 use ledger::limits::FEED_LINES_MAX;
-use ledger::model::{CoveragePeriod, Day, Feature, Moment, PersonId, Purpose};
+use ledger::model::{CoveragePeriod, Day, Moment, PersonId, Purpose};
 use ledger::operations::{
     AffiliationLine, ChangeCredential, CredentialChange, ErasePerson, FeedAffiliations, LinkPerson,
     MergePersons, RecordDeath, RegisterPerson, UnlinkPerson,
@@ -86,8 +86,7 @@ impl PeopleService for PeopleHandler {
             let operation = |view: &View, _: &v1::LinkPersonRequest| {
                 let person = subject.find("person", view)?;
                 let link = identity.token_to_link(view);
-                let is_witnessed = view.level().supports(Feature::WitnessedAuthority);
-                let grants_sign_in = is_witnessed.then_some(!identity.status.is_temporary());
+                let grants_sign_in = Some(!identity.status.is_temporary());
                 Ok(Operation::LinkPerson(LinkPerson { person, link, grants_sign_in }))
             };
             identity_change_response(&self.0.change_registry(&call, &input, operation).await?)

@@ -9,11 +9,7 @@ use crate::pagination;
 use crate::state::GatewayState;
 use api::convert::{person, policy};
 use api::{FieldError, InputError, Problem, free_text, v1};
-use ledger::limits::DETAILS_RETENTION_DAYS_DEFAULT;
-use ledger::model::{
-    Author, EvidenceRules, Feature, JustificationId, OrderId, PersonId, PolicyVersion, Purposes,
-    Role,
-};
+use ledger::model::{Author, JustificationId, OrderId, PersonId, PolicyVersion, Role};
 use ledger::operations::{CountersignOrder, EndOrder, EnterOrder, Justify, PutPolicy};
 use ledger::{Done, Operation, Rejection, View};
 use std::sync::Arc;
@@ -80,27 +76,7 @@ pub(super) fn put_operation(
         let active = policy::active_message(view);
         policy::keep_omitted_limits(requested, active.as_ref());
     }
-    let mut policy = policy::read(requested.as_ref())?;
-
-    // The policy file shipped with cupo states the default evidence rules, retention of
-    // details, purposes and `enforce_jobs`. Drop them if the feature level does not support
-    // them, so that the file loads at every level.
-    if !view.level().supports(Feature::ConsentEvidence) {
-        policy.evidence.take_if(|rules| *rules == EvidenceRules::DEFAULT);
-    }
-    if !view.level().supports(Feature::PatientDetails) {
-        // Earlier releases shipped 90 days.
-        policy.details_days.take_if(|days| matches!(*days, 90 | DETAILS_RETENTION_DAYS_DEFAULT));
-    }
-    if !view.level().supports(Feature::Care) {
-        policy.rules.iter_mut().for_each(|rule| rule.purposes.0 &= Purposes::BASE.0);
-    }
-    if !view.level().supports(Feature::JobPermissions) {
-        policy.enforce_jobs = None;
-    }
-    if !view.level().supports(Feature::RoutineReferrals) {
-        Arc::make_mut(&mut policy.referral).routine_working_days = None;
-    }
+    let policy = policy::read(requested.as_ref())?;
     let replaces = input.policy_version.map(PolicyVersion);
     Ok(Operation::PutPolicy(PutPolicy { replaces, policy }))
 }

@@ -16,7 +16,7 @@ use api::{FieldError, Problem, names, time, v1};
 use auth::{AuthError, Binding, Caller, CitizenLogin, CitizenSignIn, RequestTarget, SessionOrigin};
 use i18n::t;
 use ledger::limits::DEVICE_NAME_BYTES_MAX;
-use ledger::model::{DeviceSession, Feature, PersonId, SessionGrant, SessionId, Text};
+use ledger::model::{DeviceSession, PersonId, SessionGrant, SessionId, Text};
 use ledger::operations::{RenewSession, RevokeSessions, StartSession};
 use ledger::{Command, Operation, Outcome, Rejection, View};
 use replica::Consistency;
@@ -66,8 +66,7 @@ pub(super) async fn start(
     device: Device,
 ) -> Result<Option<v1::SignInResponse>, ApiError> {
     let lifetime_days = citizens.session_days();
-    let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
-    if lifetime_days == 0 || !view.level().supports(Feature::DeviceSessions) {
+    if lifetime_days == 0 {
         return Ok(None);
     }
 

@@ -26,15 +26,13 @@ pub fn with_headers<T>(headers: &[(&'static str, &str)], message: T) -> Request<
     request
 }
 
-/// Starts a node at the newest feature level, with a hospital and one registered person.
+/// Starts a node with a hospital and one registered person.
 async fn set_up() -> (World, Uuid) {
     let keys = crate::people::registry::keys(1);
     let settings = Settings { identity_keys: keys.identity_keys, ..signing_settings() };
     let world = World::with_settings(1, settings).await;
     world.hospital(HOSPITAL, 4).await;
     world.report(HOSPITAL, 1, 4).await;
-    let upgrade = v1::UpgradeRequest { author: Some(OPERATOR), ..Default::default() };
-    world.cluster().await.upgrade(upgrade).await.expect("raise the feature level");
     let curp = crate::people::registry::curp("XEXA400413MOCXXXA");
     let person = crate::people::registry::register(&curp);
     let person = world.people().await.register_person(person).await.expect("register the person");

@@ -62,14 +62,9 @@ async fn only_own_staff_and_operators_get_the_board() {
 }
 
 #[tokio::test]
-async fn board_is_validated_and_dropped_below_level_9() {
+async fn board_is_validated() {
     let world = World::new(1).await;
     world.hospital(HOSPITAL, 4).await;
-    assert_eq!(report_board(&world, 1, vec![bed("1")]).await.reason, 0);
-    let ward = get_capacity(&world).await;
-    assert_eq!((ward.available, ward.board), (3, Vec::new()));
-
-    world.upgrade_to_newest().await;
     let beds = |count: usize| (0..count).map(|n| bed(&format!("{n:024}"))).collect::<Vec<_>>();
     assert_eq!(report_board(&world, 2, beds(BOARD_BEDS_MAX)).await.reason, 0);
     for (board, field) in [

@@ -58,7 +58,6 @@ impl AuthenticatedNode {
     /// Like `new`, with these Llave MX settings for citizen sign-in.
     pub async fn with_llave_mx(llave_mx: &str) -> Self {
         let world = World::new(1).await;
-        world.upgrade_to_newest().await;
         for clues in [HOSPITAL, NEIGHBOUR] {
             world.hospital(clues, 4).await;
             world.report(clues, 1, 4).await;

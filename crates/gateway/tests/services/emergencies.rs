@@ -14,12 +14,6 @@ fn request(clues: &str, triage: Triage) -> v1::CreateReferralRequest {
     v1::CreateReferralRequest { preferred_ward: ward(clues), triage: triage.into(), ..create() }
 }
 
-async fn set_up_newest_level() -> (World, Client) {
-    let (world, client) = set_up().await;
-    world.upgrade_to_newest().await;
-    (world, client)
-}
-
 /// Creates a referral that must get a bed, and returns its name and ward.
 async fn book(client: &mut Client, request: v1::CreateReferralRequest) -> (String, String) {
     let created = client.create_referral(request).await.expect("create the referral").into_inner();
@@ -32,7 +26,7 @@ async fn book(client: &mut Client, request: v1::CreateReferralRequest) -> (Strin
 #[tokio::test]
 async fn chosen_ward_is_booked_once() {
     for clues in HOSPITALS {
-        let (_world, mut client) = set_up_newest_level().await;
+        let (_world, mut client) = set_up().await;
         let first = request(clues, Triage::Red);
         let booked = book(&mut client, first.clone()).await;
         assert_eq!(booked.1, ward(clues));
@@ -49,7 +43,7 @@ async fn chosen_ward_is_booked_once() {
 
 #[tokio::test]
 async fn full_ward_falls_back_to_the_nearest_free_bed() {
-    let (world, mut client) = set_up_newest_level().await;
+    let (world, mut client) = set_up().await;
     world.report(HOSPITALS[0], 2, 0).await;
     let (_, booked) = book(&mut client, request(HOSPITALS[0], Triage::Red)).await;
     assert_eq!(booked, ward(HOSPITALS[1]));
@@ -58,7 +52,7 @@ async fn full_ward_falls_back_to_the_nearest_free_bed() {
 #[tokio::test]
 async fn response_says_whether_the_chosen_ward_was_refused() {
     for (clues, is_refused) in HOSPITALS.into_iter().zip([true, false]) {
-        let (world, mut client) = set_up_newest_level().await;
+        let (world, mut client) = set_up().await;
         flood(&world, HOSPITALS[0]).await;
         let created = client.create_referral(request(clues, Triage::Red)).await.expect("refer");
         assert_eq!(created.into_inner().preferred_ward_refused, is_refused);
@@ -67,7 +61,7 @@ async fn response_says_whether_the_chosen_ward_was_refused() {
 
 #[tokio::test]
 async fn preferred_ward_must_exist_and_needs_an_emergency() {
-    let (_world, mut client) = set_up_newest_level().await;
+    let (_world, mut client) = set_up().await;
     for (clues, triage, code) in [
         (HOSPITALS[1], Triage::Green, Code::InvalidArgument),
         (HOSPITALS[1], Triage::Unspecified, Code::InvalidArgument),
@@ -101,7 +95,7 @@ async fn redirect(client: &mut Client, name: &str, ward: &str) -> v1::Referral {
 #[tokio::test]
 async fn call_to_the_former_ward_acknowledges_nothing() {
     use v1::AcknowledgementStatus::{Pending, Telephoned};
-    let (_world, mut client) = set_up_newest_level().await;
+    let (_world, mut client) = set_up().await;
     let (name, former) = book(&mut client, request(HOSPITALS[1], Triage::Red)).await;
     let call = |ward: &str| v1::AcknowledgeReferralRequest {
         name: name.clone(),
@@ -148,7 +142,7 @@ async fn flood(world: &World, clues: &str) {
 #[tokio::test]
 async fn own_ward_is_named_but_only_staff_can_choose_it() {
     for triage in [Triage::Red, Triage::Yellow, Triage::Green] {
-        let (_world, mut client) = set_up_newest_level().await;
+        let (_world, mut client) = set_up().await;
         let created = client.create_referral(automatic(triage)).await.expect("refer").into_inner();
         assert_eq!(created.own_ward, ward(HOSPITALS[0]));
         let offers = get(&mut client, &created.name).await.offers;
@@ -187,7 +181,7 @@ async fn extend_by_departure(world: &World, client: &mut Client) -> v1::Commitme
 
 #[tokio::test]
 async fn departure_extends_a_booking_and_not_a_hold() {
-    let (world, mut client) = set_up_newest_level().await;
+    let (world, mut client) = set_up().await;
 
     let extended = extend_by_departure(&world, &mut client).await;
     assert_eq!(extended.status(), v1::CommitmentStatus::Booked);
@@ -195,18 +189,9 @@ async fn departure_extends_a_booking_and_not_a_hold() {
 }
 
 #[tokio::test]
-async fn extension_below_level_12_is_reported_as_released() {
-    let (world, mut client) = set_up().await;
-
-    let extended = extend_by_departure(&world, &mut client).await;
-    assert_eq!(extended.status(), v1::CommitmentStatus::Held);
-    assert!(extended.name.starts_with("holds/"), "{}", extended.name);
-}
-
-#[tokio::test]
 async fn sender_is_offered_another_ward_after_departure() {
     const THIRD: &str = "OCIMB000034";
-    let (world, mut client) = set_up_newest_level().await;
+    let (world, mut client) = set_up().await;
     world.hospital(THIRD, 4).await;
     world.report(THIRD, 1, 3).await;
     let (name, _) = book(&mut client, request(HOSPITALS[1], Triage::Red)).await;
@@ -235,7 +220,7 @@ async fn sender_is_offered_another_ward_after_departure() {
 #[tokio::test]
 async fn called_off_bed_names_its_closed_referral() {
     for reason in [v1::CloseReason::Improved, v1::CloseReason::Died] {
-        let (world, mut client) = set_up_newest_level().await;
+        let (world, mut client) = set_up().await;
         let (name, _) = book(&mut client, request(HOSPITALS[1], Triage::Red)).await;
         let close = v1::CloseReferralRequest {
             name: name.clone(),
@@ -261,7 +246,7 @@ async fn called_off_bed_names_its_closed_referral() {
 
 #[tokio::test]
 async fn nearest_hospitals_list_one_out_of_service_last() {
-    let (world, _) = set_up_newest_level().await;
+    let (world, _) = set_up().await;
     flood(&world, HOSPITALS[0]).await;
     let request = v1::GetOccupancyRequest {
         area: v1::BedArea::General.into(),
@@ -279,7 +264,7 @@ async fn nearest_hospitals_list_one_out_of_service_last() {
 
 #[tokio::test]
 async fn citizen_is_told_that_only_staff_set_triage() {
-    let (_world, mut client) = set_up_newest_level().await;
+    let (_world, mut client) = set_up().await;
     let author = Some(v1::Author { principal: 9, role: v1::Role::Citizen.into() });
     let request =
         v1::CreateReferralRequest { author, origin: String::new(), ..automatic(Triage::Red) };
@@ -289,7 +274,7 @@ async fn citizen_is_told_that_only_staff_set_triage() {
 
 #[tokio::test]
 async fn direct_booking_that_loses_its_ward_is_listed_for_its_sender() {
-    let (world, _) = set_up_newest_level().await;
+    let (world, _) = set_up().await;
     let mut client = world.booking().await;
     // The first booking is the caller's own, and the second is another desk's.
     for author in [None, create().author] {
@@ -343,7 +328,7 @@ async fn evacuate_after_an_arrival(world: &World) -> v1::IncidentResponse {
 
 #[tokio::test]
 async fn evacuation_moves_late_arrivals_and_leaves_no_free_bed() {
-    let (world, _) = set_up_newest_level().await;
+    let (world, _) = set_up().await;
     world.report(HOSPITALS[1], 2, 4).await;
 
     let evacuation = evacuate_after_an_arrival(&world).await;
@@ -363,7 +348,7 @@ async fn evacuation_moves_late_arrivals_and_leaves_no_free_bed() {
 
 #[tokio::test]
 async fn evacuees_of_a_childrens_hospital_need_paediatric_beds() {
-    let (world, _) = set_up_newest_level().await;
+    let (world, _) = set_up().await;
     let mut record = crate::world::hospital(HOSPITALS[1], 4);
     record.display_name = "Hospital Pediátrico de Ejemplo".into();
     world.import(vec![record]).await;

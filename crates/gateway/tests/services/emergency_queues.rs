@@ -16,7 +16,6 @@ async fn set_up(nodes: u64) -> World {
         world.hospital(clues, 4).await;
         world.report(clues, 1, 4).await;
     }
-    world.upgrade_to_newest().await;
     let mut routing = input::policy::default_policy().routing.expect("the default weights");
     routing.queues = Some(v1::QueueRule { default_emergencies_per_hour: 2, ..Default::default() });
     let request = v1::PutPolicyRequest {

@@ -224,9 +224,6 @@ async fn bed_counts_need_no_sequence_numbers() {
         beds: Some(v1::BedCount { free, occupied, ..Default::default() }),
         ..Default::default()
     };
-    let error = count(vec![beds(3, 1)]).await.expect_err("the feature level is too low");
-    assert_eq!(reason(&error), "UPGRADE_UNFINISHED");
-    world.upgrade_to_newest().await;
 
     let [nowhere, all] = ["facilities/OCIMB000099/services/ward", HOSPITAL]
         .map(|name| v1::WardCount { name: name.into(), as_before: true, ..Default::default() });

@@ -20,7 +20,6 @@ pub(crate) async fn put_table(world: &World, pathways: Vec<v1::PathwayRule>) -> 
 /// Sets up a referring hospital and a receiving one, each with three free emergency beds.
 async fn set_up_emergency_rooms() -> (World, Client) {
     let world = World::new(1).await;
-    world.upgrade_to_newest().await;
     for clues in ["OCIMB000010", "OCIMB000022"] {
         world.import(vec![with(clues, &[])]).await;
         world.report(clues, 1, 3).await;
@@ -181,7 +180,6 @@ async fn corrected_pathway_alerts_a_bed_that_cannot_treat_it() {
 #[tokio::test]
 async fn invalid_rule_is_rejected_with_its_field() {
     let world = World::new(1).await;
-    world.upgrade_to_newest().await;
     let valid = || example_pathways().remove(0);
     for (rule, name) in [
         (valid(), "pathway"),
@@ -269,21 +267,16 @@ async fn stroke_past_its_window_gets_no_preferred_treatment() {
 }
 
 #[tokio::test]
-async fn pregnancy_is_accepted_at_any_level_and_kept_from_level_12() {
-    for is_upgraded in [false, true] {
-        let (world, mut client) = set_up().await;
-        if is_upgraded {
-            world.upgrade_to_newest().await;
-        }
-        let need = create().need.map(|need| v1::Need { pregnant: true, ..need });
-        let request = v1::CreateReferralRequest { need, ..heart_attack() };
+async fn referral_keeps_a_pregnancy() {
+    let (_world, mut client) = set_up().await;
+    let need = create().need.map(|need| v1::Need { pregnant: true, ..need });
+    let request = v1::CreateReferralRequest { need, ..heart_attack() };
 
-        let created = client.create_referral(request).await.expect("refer").into_inner();
+    let created = client.create_referral(request).await.expect("refer").into_inner();
 
-        let referral = get(&mut client, &created.name).await;
-        assert_eq!(referral.stage(), v1::ReferralStage::Accepted);
-        assert_eq!(referral.need.expect("the need").pregnant, is_upgraded);
-    }
+    let referral = get(&mut client, &created.name).await;
+    assert_eq!(referral.stage(), v1::ReferralStage::Accepted);
+    assert!(referral.need.expect("the need").pregnant);
 }
 
 #[tokio::test]

@@ -27,7 +27,7 @@ fn pathways(policy: &v1::Policy) -> Vec<v1::Pathway> {
 
 #[tokio::test]
 async fn upgrade_adds_the_rules_that_a_policy_omits_and_keeps_its_own() {
-    let world = World::new(1).await;
+    let world = World::before_upgrade(gateway::Settings::default()).await;
     let old = install(&world, None, default_policy()).await;
     assert_eq!((pathways(&old), old.routing.expect("weights").queues), (Vec::new(), None));
 
@@ -54,7 +54,6 @@ async fn upgrade_adds_the_rules_that_a_policy_omits_and_keeps_its_own() {
 #[tokio::test]
 async fn omitted_time_limits_stay_until_they_are_set_to_zero() {
     let world = World::new(1).await;
-    world.upgrade_to_newest().await;
     let policy = v1::Policy { pathways: example_pathways(), ..default_policy() };
     let complete = install(&world, None, policy).await;
 

@@ -44,7 +44,6 @@ async fn sender_must_telephone_a_silent_hospital_until_it_returns() {
     let world = World::new(1).await;
     world.hospital(HOSPITAL, 4).await;
     world.report(HOSPITAL, 1, 4).await;
-    world.upgrade_to_newest().await;
     let mut capacity = world.capacity().await;
     capacity.report_presence(report(PresenceSignal::Agent)).await.expect("report");
     wait_until_offline(&world, false).await;
@@ -99,7 +98,6 @@ async fn streaming_hospital() -> (World, FacilityClient) {
     let world = World::new(1).await;
     world.hospital(facility::HOSPITAL, 4).await;
     world.report(facility::HOSPITAL, 1, 4).await;
-    world.upgrade_to_newest().await;
     let stream = FacilityClient::open(&world, None).await;
     (world, stream)
 }

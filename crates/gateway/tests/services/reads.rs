@@ -44,7 +44,6 @@ pub async fn wait_for_readers(world: &World, count: usize) -> Vec<u64> {
 async fn read_without_quorum_is_journalled_once_after_recovery() {
     let staleness_default = Duration::from_secs(2);
     let world = World::with_settings(3, Settings { staleness_default, ..keys(1) }).await;
-    world.upgrade_to_newest().await;
     world.hospital(HOSPITAL, 4).await;
     world.report(HOSPITAL, 1, 4).await;
     let ana = world

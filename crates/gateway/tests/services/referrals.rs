@@ -717,7 +717,6 @@ async fn missing_resource_is_distinct_from_invalid_input() {
 #[tokio::test]
 async fn accepted_offer_is_no_longer_listed() {
     let (world, mut client) = set_up().await;
-    world.upgrade_to_newest().await;
     world.report(HOSPITAL, 2, 1).await;
     let yellow = v1::CreateReferralRequest { triage: v1::Triage::Yellow.into(), ..create() };
     let created = client.create_referral(yellow).await.expect("create the referral").into_inner();
@@ -740,7 +739,6 @@ async fn accepted_offer_is_no_longer_listed() {
 #[tokio::test]
 async fn emergency_referral_reports_a_conflicting_booking() {
     let (world, mut client) = set_up().await;
-    world.upgrade_to_newest().await;
     let direct = v1::BookRequest { person: ANA.to_vec().into(), ..book(&ward(HOSPITAL)) };
     let booked = world.booking().await.book(direct).await.expect("book a bed").into_inner();
     let red = v1::CreateReferralRequest { triage: v1::Triage::Red.into(), ..create() };

@@ -1,13 +1,13 @@
 //! Requests for pruned journal entries are rejected, with the first retained revision in the error.
 
-use crate::world::{World, member, reason, serve, settings};
+use crate::world::{World, reason, serve, settings};
 use api::v1;
 use api::v1::audit_service_client::AuditServiceClient;
 use audit::{Jurisdiction, Signer, verify};
 use gateway::{Settings, SigningIdentity};
 use ledger::model::{
-    Author, Disposition, Institution, InstitutionCode, JournalDays, Moment, Policy, ReferralTimes,
-    Role, Roles, Routing, Text, Triage,
+    Author, Disposition, FeatureLevel, Institution, InstitutionCode, JournalDays, Moment, Policy,
+    ReferralTimes, Role, Roles, Routing, Text, Triage,
 };
 use ledger::operations::{PutInstitution, PutPolicy};
 use ledger::{Command, Operation, Outcome};
@@ -106,7 +106,7 @@ async fn set_retention_policy(replica: &Replica) {
 async fn pruned_node() -> (World, u64) {
     let disk = MemoryDisk::new(1);
     let replica = start_replica(&disk, SIX_YEARS).await;
-    replica.initialize(vec![member(1)]).await.expect("bootstrap the cluster");
+    crate::world::initialize(&replica, 1, FeatureLevel::NEWEST).await;
     put(&replica, 0, 60).await;
     replica.stop().await;
     let disk = disk.fork(2);

@@ -108,7 +108,6 @@ async fn citizen_accesses_only_their_own_bookings() {
 #[tokio::test]
 async fn only_a_login_that_may_send_a_feed_previews_or_undoes_it() {
     let node = AuthenticatedNode::new().await;
-    node.world.upgrade_to_newest().await;
     let (ana, _) = citizen(&node, 8, "XEXA400413MOCXXXA").await;
     let number = Named::Number(ana.as_bytes().to_vec().into());
     let line = v1::AffiliationLine {

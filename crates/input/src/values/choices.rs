@@ -40,7 +40,7 @@ macro_rules! enum_parsers {
 pub(crate) const ENUM_NUMBERS: std::ops::Range<i32> = 1..200;
 
 /// Common synonyms and the codes they stand for.
-const SYNONYMS: [(&str, &str); 26] = [
+const SYNONYMS: [(&str, &str); 20] = [
     ("radiografía", "x-ray"),
     ("TAC", "ct"),
     ("mamografía", "mammography"),
@@ -61,13 +61,6 @@ const SYNONYMS: [(&str, &str); 26] = [
     ("primer nivel", "first"),
     ("segundo nivel", "second"),
     ("tercer nivel", "third"),
-    // Released versions of cupo printed these labels, so they must remain valid input.
-    ("ayudante", "helper"),
-    ("contrarreferencia debida", "return-owed"),
-    ("debida", "return-owed"),
-    ("pregunta pendiente", "consent-request"),
-    ("pregunta", "consent-request"),
-    ("permission", "consent"),
 ];
 
 /// Returns the enum number whose code or label, in Spanish or English, equals the text or contains

@@ -15,8 +15,7 @@ pub struct RaiseLevel {
 }
 
 impl RaiseLevel {
-    /// Changes nothing if this level or a higher one is already enabled. Rejections:
-    /// [`Rejection::RoleMissing`].
+    /// Changes nothing if this level or a higher one is already enabled.
     ///
     /// # Panics
     /// If this binary does not support the level. The node must stop rather than apply older rules

@@ -2,9 +2,8 @@
 
 use crate::ledger::Ledger;
 use crate::model::{
-    Author, AvailabilitySummary, Booker, Commitment, CommitmentId, FacilityId, Feature,
-    FeatureLevel, Holiday, Moment, PersonId, Place, Service, ServiceClass, ServiceId, Status,
-    WaitingEntry,
+    Author, AvailabilitySummary, Booker, Commitment, CommitmentId, FacilityId, Holiday, Moment,
+    PersonId, Place, Service, ServiceClass, ServiceId, Status, WaitingEntry,
 };
 use crate::state::{AgendaOpening, Region};
 use crate::{Command, Operation, Outcome, Rejection};
@@ -24,17 +23,6 @@ impl Ledger {
         match applied.map(|applied| applied.outcome) {
             Some(Outcome::Rejected(rejection)) => Err(rejection),
             _ => Ok(copy),
-        }
-    }
-
-    /// Returns the rejection that a command would get if the cluster were at the newest level.
-    #[must_use]
-    pub fn rejection_at_newest_level(&self, command: Command, now: Moment) -> Option<Rejection> {
-        let mut copy = self.clone();
-        copy.state_mut().level = FeatureLevel::NEWEST;
-        match copy.apply(now.max(self.moment()), &[command], &mut Vec::new()).pop()?.outcome {
-            Outcome::Rejected(rejection) => Some(rejection),
-            Outcome::Done(_) => None,
         }
     }
 
@@ -176,9 +164,8 @@ impl Ledger {
         others.retain(|(_, other)| commitment.group_ids(id).all(|member| Some(member) != *other));
         let is_booked =
             |id| self.commitment(id).is_some_and(|member| member.status == Status::Booked);
-        let is_group = state.level.supports(Feature::GroupMoves)
-            && state.moving_members(id).count() > 1
-            && state.moving_members(id).all(is_booked);
+        let is_group =
+            state.moving_members(id).count() > 1 && state.moving_members(id).all(is_booked);
         let is_alone = self.participants(id).count() == 1 && !is_group;
         state.check_no_conflict(to, &others).is_ok()
             && (is_alone || state.plan_move(booker, id, to, now).is_ok())

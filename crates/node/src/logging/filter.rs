@@ -4,10 +4,6 @@ use gateway::LogLevel;
 use std::time::Instant;
 use tracing::level_filters::LevelFilter;
 
-/// Log targets that released versions used, each paired with the target that now logs those events.
-const RENAMED_LOG_TARGETS: [(&str, &str); 3] =
-    [("access", "auth"), ("pages", "web"), ("gateway", "workers")];
-
 /// The default log directives for libraries that the operator's filter does not mention.
 ///
 /// openraft logs every failed call to a peer as an error, in the same module as its fatal errors.
@@ -84,21 +80,11 @@ impl FilterState {
 /// Returns the filter with its implicit directives. They come first, so that an explicit directive
 /// for the same target overrides them.
 pub(super) fn with_implicit_directives(filter: &str) -> String {
-    let directives = || filter.split(',').map(split_directive);
-    let is_named = |library: &str| directives().any(|(target, _)| target == library);
+    let is_named =
+        |library: &str| filter.split(',').any(|it| it.split('=').next() == Some(library));
     let libraries = LIBRARY_DIRECTIVES.iter().filter(|(library, _)| !is_named(library));
-    let renamed = directives().filter_map(|(target, level)| {
-        let (_, current) = RENAMED_LOG_TARGETS.iter().find(|(released, _)| *released == target)?;
-        Some(format!("{current}{level}"))
-    });
-    let implicit = libraries.map(|(_, directives)| *directives).chain([LIFECYCLE_DIRECTIVE]);
-    let all: Vec<_> = implicit.map(str::to_owned).chain(renamed).chain([filter.into()]).collect();
-    all.join(",")
-}
-
-/// Splits `target=level` into `target` and `=level`.
-fn split_directive(directive: &str) -> (&str, &str) {
-    directive.split_at(directive.find('=').unwrap_or(directive.len()))
+    let implicit = libraries.map(|(_, directives)| *directives);
+    Vec::from_iter(implicit.chain([LIFECYCLE_DIRECTIVE, filter])).join(",")
 }
 
 #[cfg(test)]
@@ -119,10 +105,6 @@ mod tests {
             ("info,openraft::engine=debug", "openraft::replication", Level::ERROR, false),
             ("debug", "h2::codec", Level::DEBUG, false),
             ("error", "node::logging", Level::INFO, true),
-            ("warn,access=debug", "auth::tls", Level::DEBUG, true),
-            ("warn,pages", "web", Level::TRACE, true),
-            ("info,gateway=off", "workers", Level::ERROR, false),
-            ("gateway=off,workers=info", "workers", Level::INFO, true),
         ] {
             let targets: Targets = with_implicit_directives(filter).parse().unwrap();
             assert_eq!(targets.would_enable(target, &level), expected, "{filter}: {target}");

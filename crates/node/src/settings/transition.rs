@@ -3,7 +3,7 @@
 use super::Controller;
 use super::coordinator::Coordinator;
 use super::step::Rejection;
-use crate::data::{IDENTITY_DIR, adopt_settings};
+use crate::data::IDENTITY_DIR;
 use crate::error::StartError;
 use crate::servers::Server;
 use crate::shared_record::{SettingsRecord, fingerprint, with_shared_settings};
@@ -159,11 +159,6 @@ impl Controller {
         record.settings = settings;
         let is_prepared = |peer: &MemberSettings| peer.change == record.change;
         self.change_exclusively(is_prepared, || self.save(&record)).await?;
-        // A failure is harmless, because the next start updates the stored fingerprint too.
-        // Updating it now matters only if an older release starts next.
-        if let Err(error) = adopt_settings(&*self.parts.disk, &self.parts.config, &record) {
-            tracing::warn!(%error, "settings: cannot record the new fingerprint yet");
-        }
         tracing::info!("settings: restarting with the new shared settings");
         self.restart.notify_one();
         Ok(())

@@ -290,9 +290,7 @@ pub fn sample() -> String {
         let required =
             if field.is_required { "obligatorio / required" } else { "opcional / optional" };
         let FormField { key, label, characters_max: max, example, .. } = field;
-        // Older versions reject this key, so a note has it only if its author fills it in.
-        let comment = if *key == "allergies" { "# " } else { "" };
-        write!(text, "\n# {label}: {required}, {max}\n{comment}{key} = \"{example}\"\n")
+        write!(text, "\n# {label}: {required}, {max}\n{key} = \"{example}\"\n")
             .expect("writing to a string cannot fail");
     }
     text

@@ -73,7 +73,8 @@ enum Layout {
 }
 
 /// Passes all of a ledger to `emit_chunk` in chunks, each named after its table and first
-/// record. Returns the encoded metadata: the counters that belong to no record.
+/// record. Returns the encoded metadata: the counters that belong to no record. Unlike a node's own
+/// checkpoints, these chunks hold the values of details, as those of early releases do.
 ///
 /// # Errors
 /// The first error that `emit_chunk` returns.

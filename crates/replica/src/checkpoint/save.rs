@@ -4,7 +4,7 @@ use super::patch::{self, StoredChunk};
 use super::values::{self, CheckpointValues};
 use super::{Layout, write_records};
 use ledger::Ledger;
-use ledger::model::{Feature, Moment};
+use ledger::model::Moment;
 use std::collections::BTreeMap;
 use store::StoreError;
 use store::checkpoint::{CheckpointReader, CheckpointWriter, Checkpoints};
@@ -36,11 +36,6 @@ pub(crate) fn save(
     ledger: &Ledger,
     writer: &mut CheckpointWriter<'_>,
 ) -> Result<Vec<u8>, SaveError> {
-    // Until the level is raised, a node of the previous release may have to load this checkpoint.
-    if !ledger.level().supports(Feature::DetailsOnDisk) {
-        return Ok(super::write(ledger, |name, bytes| writer.add(name, bytes).map(drop))?);
-    }
-
     let previous = writer.previous();
     let mut earlier = BTreeMap::new();
     if let Some((checkpoint, reader)) = &previous {

@@ -141,6 +141,16 @@ impl Replica {
         levels::query_members(&self.inner.core).await
     }
 
+    /// Raises the cluster's feature level to [`FeatureLevel::OLDEST_SERVED`], provided that every
+    /// member supports it.
+    ///
+    /// # Errors
+    /// Same as [`Self::raise_level`].
+    pub async fn raise_to_oldest_served(&self, deadline: Instant) -> Result<(), RaiseLevelError> {
+        levels::check_members(&self.member_levels().await, FeatureLevel::OLDEST_SERVED)?;
+        self.commit_level(FeatureLevel::OLDEST_SERVED, None, deadline).await
+    }
+
     /// Raises the cluster's feature level to the highest level that any member supports, provided
     /// that every member supports it. Returns the resulting level.
     ///
@@ -153,16 +163,40 @@ impl Replica {
         deadline: Instant,
     ) -> Result<FeatureLevel, RaiseLevelError> {
         let level = levels::common_level(&self.member_levels().await)?;
+        self.commit_level(level, author, deadline).await?;
+        Ok(level)
+    }
+
+    async fn commit_level(
+        &self,
+        level: FeatureLevel,
+        author: Option<Author>,
+        deadline: Instant,
+    ) -> Result<(), RaiseLevelError> {
         let raised =
             self.propose(vec![levels::raise_level_command(level, author)], deadline).await?;
         match raised.into_iter().next().map(|applied| applied.outcome) {
             Some(Outcome::Rejected(rejection)) => Err(RaiseLevelError::Rejected(rejection)),
-            _ => Ok(level),
+            _ => Ok(()),
         }
     }
 
-    /// Returns whether this node should do the leader's background work: it has that role, and
-    /// knows the time. It is cheaper than [`Replica::status`].
+    /// Returns whether the cluster has reached [`FeatureLevel::OLDEST_SERVED`], as far as this node
+    /// knows.
+    #[must_use]
+    pub fn is_level_served(&self) -> bool {
+        self.inner.core.published.position().level >= FeatureLevel::OLDEST_SERVED
+    }
+
+    /// Returns whether this node should do the leader's background work, which waits for a level
+    /// that is served.
+    #[must_use]
+    pub fn runs_workers(&self) -> bool {
+        self.is_leader() && self.is_level_served()
+    }
+
+    /// Returns whether this node is the leader, and knows the time. It is cheaper than
+    /// [`Replica::status`].
     #[must_use]
     pub fn is_leader(&self) -> bool {
         let has_role = self.inner.core.metrics.borrow().state.is_leader();

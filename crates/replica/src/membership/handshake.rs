@@ -37,10 +37,10 @@ pub(crate) struct HandshakeMessage {
     /// The node's jurisdiction.
     #[prost(string, tag = "6")]
     pub jurisdiction: String,
-    /// The highest feature level that the node supports. The first release leaves it unset.
+    /// The highest feature level that the node supports.
     #[prost(uint32, tag = "7")]
     pub level: u32,
-    /// The fingerprints of the node's identity keys, by version. The first release leaves it empty.
+    /// The fingerprints of the node's identity keys, by version.
     #[prost(btree_map = "uint32, fixed64", tag = "8")]
     pub identity_keys: BTreeMap<u32, u64>,
 }
@@ -132,11 +132,9 @@ pub(crate) fn mismatched_key_version(
     peer.iter().find(differs).map(|(version, _)| *version)
 }
 
-/// Converts the number that a peer reports to a feature level. Nodes of cupo's first release do not
-/// report one, and are treated as supporting only the first level.
+/// Converts the number that a peer reports to a feature level.
 pub(crate) fn reported_level(level: u32) -> FeatureLevel {
-    let level = u16::try_from(level).unwrap_or(u16::MAX);
-    FeatureLevel(level).max(FeatureLevel::FIRST)
+    FeatureLevel(u16::try_from(level).unwrap_or(u16::MAX))
 }
 
 /// Performs a handshake with a member.

@@ -34,15 +34,27 @@ pub(crate) async fn query_members(core: &Core) -> Vec<MemberLevel> {
 pub(crate) fn common_level(members: &[MemberLevel]) -> Result<FeatureLevel, RaiseLevelError> {
     let levels = members.iter().filter_map(|member_level| member_level.supported.as_ref().ok());
     let level = levels.max().copied().unwrap_or_default();
+    check_members(members, level)?;
+    Ok(level)
+}
+
+/// Checks that every member supports a level.
+///
+/// # Errors
+/// Same as [`common_level`].
+pub(crate) fn check_members(
+    members: &[MemberLevel],
+    level: FeatureLevel,
+) -> Result<(), RaiseLevelError> {
     let behind: Vec<MemberLevel> = members
         .iter()
-        .filter(|member_level| member_level.supported != Ok(level))
+        .filter(|member| !member.supported.as_ref().is_ok_and(|supported| *supported >= level))
         .cloned()
         .collect();
     if members.is_empty() {
         Err(RaiseLevelError::Propose(ProposeError::NotReady))
     } else if behind.is_empty() {
-        Ok(level)
+        Ok(())
     } else {
         Err(RaiseLevelError::MembersBehind { level, behind })
     }

@@ -18,8 +18,7 @@ pub(crate) struct ChangeMessage {
     #[prost(uint64, optional, tag = "2")]
     pub remove: Option<u64>,
     /// A change other than a join, a replacement or a removal. When this is set, `join` and
-    /// `remove` are unset, so that a leader running an older version rejects the message instead of
-    /// misreading it.
+    /// `remove` are unset.
     #[prost(oneof = "OtherChangeMessage", tags = "3, 4, 5, 6, 7")]
     pub other: Option<OtherChangeMessage>,
 }
@@ -154,9 +153,6 @@ impl From<Result<(), MembershipError>> for ChangeResponseMessage {
             Err(Error::Drained { id }) => Self { member: node(id), ..message(18) },
             Err(Error::UnfitToLead { id }) => Self { member: node(id), ..message(19) },
             Err(Error::NoSuccessor) => message(20),
-            Err(Error::FeatureLevelTooLow { level }) => {
-                Self { other: level.0.into(), ..message(21) }
-            }
         }
     }
 }
@@ -206,7 +202,6 @@ impl ChangeResponseMessage {
             18 => Error::Drained { id },
             19 => Error::UnfitToLead { id },
             20 => Error::NoSuccessor,
-            21 => Error::FeatureLevelTooLow { level: level(self.other) },
             _ => Error::Incomplete { reason: self.reason },
         })
     }
@@ -244,7 +239,6 @@ mod tests {
             Err(Error::Drained { id }),
             Err(Error::UnfitToLead { id }),
             Err(Error::NoSuccessor),
-            Err(Error::FeatureLevelTooLow { level: FeatureLevel(9) }),
         ];
         for row in rows {
             let bytes = ChangeResponseMessage::from(row.clone()).encode_to_vec();

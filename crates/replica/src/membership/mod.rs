@@ -20,7 +20,6 @@ use crate::runtime::Instant;
 use crate::runtime::dependencies::PeerCall;
 use futures::FutureExt;
 use gossip::Gossip;
-use ledger::model::Feature;
 use messages::{ChangeMessage, ChangeResponseMessage};
 use openraft::ChangeMembers;
 use openraft::errors::{ChangeMembershipError, ClientWriteError, InitializeError, RaftError};
@@ -118,12 +117,6 @@ impl MembershipManager {
     /// The reason why the change failed.
     pub async fn change(&self, change: Change) -> Result<(), MembershipError> {
         let leader = self.leader()?;
-        let needs_level =
-            !matches!(change, Change::Join(_) | Change::Replace(..) | Change::Remove(_));
-        let level = Feature::NodeMaintenance.level();
-        if needs_level && self.core.published.position().level < level {
-            return Err(MembershipError::FeatureLevelTooLow { level });
-        }
         if leader.id == self.core.node {
             return self.apply_on_leader(change).await;
         }

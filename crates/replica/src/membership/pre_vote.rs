@@ -4,14 +4,13 @@
 //!
 //! A pre-vote is a vote request for term 0. It changes no node's vote, and every release responds
 //! with its vote and its last log ID. It decides only when an election starts, not who may win.
-//! openraft's own pre-vote needs a call that releases up to 1.1.0 do not have.
+//! openraft's own pre-vote needs a call that the nodes of release 1.2.0 do not answer.
 
 use crate::core::Core;
 use crate::member::NodeId;
 use crate::raft::config::{LogId, Metrics, RaftTypes, Vote};
 use crate::raft::members;
 use crate::raft::messages::{VoteRequestMessage, VoteResponseMessage};
-use crate::read::request_read_index;
 use crate::runtime::dependencies::PeerCall;
 use crate::settings::ElectionTiming;
 use futures::stream::{FuturesUnordered, StreamExt};
@@ -97,22 +96,7 @@ impl PreVote {
         if response.last.map(LogId::from) > last {
             return None;
         }
-        let has_live_leader = match response.has_live_leader {
-            Some(has_live_leader) => has_live_leader,
-            None => self.is_leader_confirmed(metrics, response.vote?.into()).await,
-        };
-        (!has_live_leader).then_some(id.0)
-    }
-
-    /// Asks the leader that `vote` names whether it still has a quorum, on behalf of a voter whose
-    /// release does not report that.
-    async fn is_leader_confirmed(&self, metrics: &Metrics, vote: Vote) -> bool {
-        let id = vote.leader_id().node_id;
-        if !vote.is_committed() || id == self.core.node.0 {
-            return false;
-        }
-        let Some(leader) = members::member(metrics, id) else { return false };
-        request_read_index(&self.core, &leader, self.timing.heartbeat).await.is_some()
+        (!response.has_live_leader?).then_some(id.0)
     }
 }
 

@@ -27,7 +27,7 @@ pub(crate) struct ForwardMessage {
     /// How long the sender waits for their outcomes, in milliseconds.
     #[prost(uint64, tag = "2")]
     pub wait_millis: u64,
-    /// Whether the commands have [`Priority::Urgent`]. A leader of an older release ignores this.
+    /// Whether the commands have [`Priority::Urgent`].
     #[prost(bool, tag = "3")]
     pub is_urgent: bool,
 }

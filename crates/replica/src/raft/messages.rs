@@ -138,8 +138,7 @@ pub(crate) struct VoteResponseMessage {
     pub last: Option<LogIdMessage>,
     #[prost(bool, tag = "3")]
     pub granted: bool,
-    /// In the response to a pre-vote, whether the voter still hears from a leader. Releases before
-    /// level 10 leave it unset.
+    /// In the response to a pre-vote, whether the voter still hears from a leader.
     #[prost(bool, optional, tag = "4")]
     pub has_live_leader: Option<bool>,
 }

@@ -62,7 +62,7 @@ async fn checkpoint_all(world: &World) {
 }
 
 /// Returns a cluster whose checkpoints hold everyone's first name.
-async fn cluster(nodes: u64, level: FeatureLevel) -> World {
+async fn cluster(nodes: u64) -> World {
     let world = World::new(nodes).await;
     let policy = Policy { details_days: Some(400), ..crate::retention::policy(0) };
     let register = |number| {
@@ -70,7 +70,7 @@ async fn cluster(nodes: u64, level: FeatureLevel) -> World {
         Operation::RegisterPerson(RegisterPerson { person: person(number), status, link: None })
     };
 
-    apply(&world, [Operation::RaiseLevel(RaiseLevel { to: level })]).await;
+    apply(&world, [Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST })]).await;
     apply(&world, [Operation::PutPolicy(PutPolicy { replaces: None, policy })]).await;
     apply(&world, (0..PEOPLE).flat_map(|number| [register(number), put(number, 1)])).await;
     checkpoint_all(&world).await;
@@ -111,7 +111,7 @@ fn corrupt_name(world: &World, node: u64, number: u32) {
 
 #[tokio::test(start_paused = true)]
 async fn values_leave_memory_and_survive_changes_and_restarts() {
-    let mut world = cluster(1, FeatureLevel::NEWEST).await;
+    let mut world = cluster(1).await;
     let old_view = world.node(1).view();
     assert_eq!(old_view.unsaved_details_count(), 0);
 
@@ -139,7 +139,7 @@ async fn values_leave_memory_and_survive_changes_and_restarts() {
 
 #[tokio::test(start_paused = true)]
 async fn change_during_a_checkpoint_stays_in_memory() {
-    let world = cluster(1, FeatureLevel::NEWEST).await;
+    let world = cluster(1).await;
     apply(&world, [put(0, 2), put(1, 2)]).await;
     // The checkpoint waits for space after it has taken its view.
     let disk = &world.disks[&1];
@@ -158,25 +158,8 @@ async fn change_during_a_checkpoint_stays_in_memory() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn values_stay_in_their_records_until_the_level_is_raised() {
-    let mut world = cluster(1, FeatureLevel(11)).await;
-    world.crash(1).await;
-    world.start(1).await;
-    let checkpoint = world.node(1).newest_checkpoint().unwrap().unwrap();
-    assert!(checkpoint.chunks().iter().all(|chunk| !chunk.name.starts_with("values")));
-    assert_eq!(world.node(1).view().unsaved_details_count(), u64::from(PEOPLE));
-
-    world.leader().await;
-    apply(&world, [Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST })]).await;
-    checkpoint_all(&world).await;
-
-    assert_eq!(world.node(1).view().unsaved_details_count(), 0);
-    assert_names(&world.node(1).view(), |_| 1);
-}
-
-#[tokio::test(start_paused = true)]
 async fn one_change_writes_a_patch_and_one_chunk_of_values() {
-    let world = cluster(1, FeatureLevel::NEWEST).await;
+    let world = cluster(1).await;
     let chunks = || world.node(1).newest_checkpoint().unwrap().unwrap().chunks().to_vec();
     let before = chunks();
 
@@ -192,7 +175,7 @@ async fn one_change_writes_a_patch_and_one_chunk_of_values() {
 
 #[tokio::test(start_paused = true)]
 async fn lagging_follower_reads_the_values_of_an_installed_checkpoint() {
-    let world = cluster(3, FeatureLevel::NEWEST).await;
+    let world = cluster(3).await;
     let follower = world.follower().await;
     world.mesh.set_isolated(follower, true);
     for number in 0..30 {
@@ -214,7 +197,7 @@ async fn lagging_follower_reads_the_values_of_an_installed_checkpoint() {
 
 #[tokio::test(start_paused = true)]
 async fn erased_values_leave_the_disk_within_days() {
-    let mut world = cluster(1, FeatureLevel::NEWEST).await;
+    let mut world = cluster(1).await;
     let record = world.node(1).view().details_record(person(7)).unwrap().clone();
     let has_bytes = |world: &World, bytes: &[u8]| !places_of(&world.disks[&1], bytes).is_empty();
     let hash = record.fields().hash.to_le_bytes();
@@ -234,7 +217,7 @@ async fn erased_values_leave_the_disk_within_days() {
 
 #[tokio::test(start_paused = true)]
 async fn damaged_value_is_not_served_and_is_repaired_from_a_peer() {
-    let world = cluster(3, FeatureLevel::NEWEST).await;
+    let world = cluster(3).await;
     corrupt_name(&world, 2, 7);
 
     let call = async { world.node(2).view().details(person(7)) };
@@ -250,7 +233,7 @@ async fn damaged_value_is_not_served_and_is_repaired_from_a_peer() {
 
 #[tokio::test(start_paused = true)]
 async fn damage_that_no_call_reads_is_repaired_after_a_restart() {
-    let mut world = cluster(3, FeatureLevel::NEWEST).await;
+    let mut world = cluster(3).await;
     world.crash(2).await;
     corrupt_name(&world, 2, 7);
     world.start(2).await;
@@ -264,7 +247,7 @@ async fn damage_that_no_call_reads_is_repaired_after_a_restart() {
 
 #[tokio::test(start_paused = true)]
 async fn node_without_peers_keeps_its_checkpoint_until_the_damaged_value_is_erased() {
-    let world = cluster(1, FeatureLevel::NEWEST).await;
+    let world = cluster(1).await;
     corrupt_name(&world, 1, 7);
     assert_eq!(read(&world.node(1).view(), 7), Err(()));
 
@@ -280,7 +263,7 @@ async fn node_without_peers_keeps_its_checkpoint_until_the_damaged_value_is_eras
 
 #[tokio::test(start_paused = true)]
 async fn command_that_needs_a_damaged_value_stops_only_that_node() {
-    let world = cluster(3, FeatureLevel::NEWEST).await;
+    let world = cluster(3).await;
     let follower = world.follower().await;
     corrupt_name(&world, follower, 7);
 
@@ -339,7 +322,7 @@ fn read_reason(view: &View, number: u32) -> Option<Sealed> {
 
 #[tokio::test(start_paused = true)]
 async fn long_reasons_leave_memory_and_survive_a_restart_but_not_an_erasure() {
-    let mut world = cluster(1, FeatureLevel::NEWEST).await;
+    let mut world = cluster(1).await;
     refer(&world, 0..300).await;
     assert_eq!(world.node(1).view().unsaved_reason_count(), 300);
     checkpoint_all(&world).await;
@@ -369,7 +352,7 @@ async fn long_reasons_leave_memory_and_survive_a_restart_but_not_an_erasure() {
 
 #[tokio::test(start_paused = true)]
 async fn damaged_reason_is_not_served_and_is_repaired_from_a_peer() {
-    let world = cluster(3, FeatureLevel::NEWEST).await;
+    let world = cluster(3).await;
     refer(&world, 0..10).await;
     checkpoint_all(&world).await;
     let disk = &world.disks[&2];

@@ -1,7 +1,7 @@
 //! Leadership transfer, draining, read replicas, and the checks that protect the quorum.
 
 use crate::world::{World, deadline_in, member, pause, propose};
-use ledger::model::{self, Author, FeatureLevel};
+use ledger::model::{self, Author};
 use replica::{Consistency, Member, MembershipError, NodeId, Role};
 use std::time::Duration;
 
@@ -36,14 +36,6 @@ async fn voters_and_replicas(world: &World) -> (Vec<u64>, Vec<u64>) {
 fn quorum_at_risk(voters: usize, unavailable: &[u64]) -> Result<(), MembershipError> {
     let unavailable = unavailable.iter().copied().map(NodeId).collect();
     Err(MembershipError::QuorumAtRisk { voters, unavailable })
-}
-
-#[tokio::test(start_paused = true)]
-async fn maintenance_needs_the_feature_level() {
-    let world = World::new(3).await;
-    let too_low = Err(MembershipError::FeatureLevelTooLow { level: FeatureLevel(9) });
-    assert_eq!(world.node(1).drain(NodeId(2)).await, too_low);
-    assert_eq!(world.node(1).add_read_replica(member(4)).await, too_low);
 }
 
 #[tokio::test(start_paused = true)]

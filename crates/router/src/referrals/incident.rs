@@ -47,5 +47,5 @@ pub fn find_other_destinations(
     let Some(found) = search_elsewhere(index, view, referral, now) else { return Vec::new() };
     let current = view.destination(referral);
     let others = found.ranked.iter().filter(|it| Some(it.service) != current);
-    others.map(|it| to_ranked_candidate(view, it)).collect()
+    others.map(to_ranked_candidate).collect()
 }

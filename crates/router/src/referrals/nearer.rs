@@ -9,7 +9,7 @@ use crate::referrals::competing::has_competing_referral;
 use crate::referrals::search::{Found, referral_times, search, sending_facility};
 use ledger::View;
 use ledger::model::{
-    Author, CommitmentId, Feature, Moment, NeedKind, OfferKind, Place, RankedCandidate, Referral,
+    Author, CommitmentId, Moment, NeedKind, OfferKind, Place, RankedCandidate, Referral,
     ReferralId, Stage, Status, TreatmentTier,
 };
 use ledger::operations::{InitialOffering, TriageReferral};
@@ -63,8 +63,6 @@ pub(crate) fn retain_nearer_candidates(
     let elsewhere = view.other_placed_referrals(id, referral);
     let own_bed = view.referral(id).and_then(|current| replaceable_bed(view, current));
     let existing_beds = elsewhere.filter_map(|(_, other)| other.commitment).chain(own_bed);
-    // Earlier releases reserved beds at the referring facility. Those stay until the upgrade ends.
-    let leaves_origin = view.level().supports(Feature::DuplicateReferrals);
     let travel_time = |bed: CommitmentId| {
         let commitment = view.commitment(bed)?;
         let (service, record) = view.service_of(commitment.place)?;
@@ -78,7 +76,7 @@ pub(crate) fn retain_nearer_candidates(
             || commitment.is_undecided()
             || view.bed_alert(bed).is_some()
             || !view.ward_suits(service, &need)
-            || leaves_origin && sending_facility(view, referral) == Some(record.facility)
+            || sending_facility(view, referral) == Some(record.facility)
         {
             return None;
         }

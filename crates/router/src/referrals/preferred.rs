@@ -120,11 +120,8 @@ pub fn find_new_destination(
     let alert = view.bed_alert(referral.pending_booking()?)?;
     let found = search_elsewhere(index, view, referral, now)?;
     let current = view.destination(referral)?;
-    let mut others = found
-        .ranked
-        .iter()
-        .filter(|it| it.service != current)
-        .map(|it| to_ranked_candidate(view, it));
+    let mut others =
+        found.ranked.iter().filter(|it| it.service != current).map(to_ranked_candidate);
     if alert != BedAlert::PastTimeLimit {
         return others.next();
     }
@@ -369,5 +366,5 @@ fn evaluate_chosen(
         ..query.clone()
     };
     let chosen = evaluate_service(index, view, &unrestricted, ward, now)?;
-    Some(to_ranked_candidate(view, &chosen))
+    Some(to_ranked_candidate(&chosen))
 }

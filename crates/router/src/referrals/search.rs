@@ -14,8 +14,8 @@ use crate::referrals::search_radius::SearchBoundary;
 use crate::referrals::yielding::limit_query;
 use ledger::limits::{ARRIVAL_SECONDS_DEFAULT, DECISION_CANDIDATES_MAX};
 use ledger::model::{
-    Decision, Excluded, ExcludedWard, ExcludedWards, FacilityId, Feature, Moment, Offer,
-    OfferAnswer, Place, RankedCandidate, Referral, ReferralTimes, ServiceId, Stage, Status, Triage,
+    Decision, Excluded, ExcludedWard, ExcludedWards, FacilityId, Moment, Offer, OfferAnswer, Place,
+    RankedCandidate, Referral, ReferralTimes, ServiceId, Stage, Status, Triage,
 };
 use ledger::operations::{OfferMode, Offering};
 use ledger::{Requester, View};
@@ -312,7 +312,7 @@ pub(crate) fn build_decision(
 ) -> Decision {
     let emergency = query.requester.triage.is_some_and(|triage| view.is_emergency(triage));
     let travel_seconds = query.max_travel_seconds;
-    let nearest = if emergency && view.level().supports(Feature::Diversion) {
+    let nearest = if emergency {
         let passed = find_passed_over(index, view, query, ranking, now).into_iter();
         let unranked =
             passed.filter(|it| ranking.candidates.iter().all(|row| row.service != it.service));
@@ -330,7 +330,7 @@ pub(crate) fn build_decision(
             .candidates
             .iter()
             .take(DECISION_CANDIDATES_MAX)
-            .map(|candidate| to_ranked_candidate(view, candidate))
+            .map(to_ranked_candidate)
             .collect(),
         excluded: excluded
             .map(|(exclusion, count)| Excluded { reason: exclusion as u16, count })
@@ -341,8 +341,7 @@ pub(crate) fn build_decision(
     }
 }
 
-pub(crate) fn to_ranked_candidate(view: &View, candidate: &Candidate) -> RankedCandidate {
-    let is_measured = candidate.is_travel_measured && view.level().supports(Feature::RoadTimes);
+pub(crate) fn to_ranked_candidate(candidate: &Candidate) -> RankedCandidate {
     let CostInputs {
         is_bed: _,
         metres,
@@ -360,7 +359,7 @@ pub(crate) fn to_ranked_candidate(view: &View, candidate: &Candidate) -> RankedC
         service: candidate.service,
         metres,
         travel_seconds,
-        travel_measured: is_measured.then_some(true),
+        travel_measured: candidate.is_travel_measured.then_some(true),
         offline_seconds: (offline_seconds > 0).then_some(offline_seconds),
         wait_seconds,
         load_permille,

@@ -137,17 +137,15 @@ impl Subject {
         let changes_shared =
             SHARED_ONLY.iter().any(|it| details_form::is_changed(&context.fields, it));
         if context.fields.has("full_name") && !changes_shared {
-            match rpc_write!(
+            return rpc_write!(
                 context,
                 Details.update_patient(UpdatePatientRequest {
                     person: self.person.clone(),
-                    details: Some(details.clone()),
-                    clear: clear.clone(),
+                    details: Some(details),
+                    clear,
                 })
-            ) {
-                Err(error) if error.reason() == Some(ErrorReason::UpgradeUnfinished) => {}
-                result => return result.map(drop),
-            }
+            )
+            .map(drop);
         }
 
         // Only the registration has these.

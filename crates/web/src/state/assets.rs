@@ -66,10 +66,7 @@ impl Assets {
 
     /// Returns the file with this name.
     pub fn get(&self, name: &str) -> Option<&Asset> {
-        // During an upgrade, a page from release 1.0.0 may request its portal's stylesheet.
-        let is_portal_style =
-            matches!(name, "desk.css" | "ward.css" | "operator.css" | "auditor.css");
-        self.by_name.get(if is_portal_style { "cupo.css" } else { name })
+        self.by_name.get(name)
     }
 }
 

@@ -12,7 +12,7 @@ use crate::limits::{
 use crate::node::Node;
 use futures::channel::mpsc::{UnboundedReceiver, UnboundedSender, unbounded};
 use futures::{FutureExt, StreamExt};
-use ledger::model::{CommitmentId, Feature, Medium, Provider, ReceiptStatus};
+use ledger::model::{CommitmentId, Medium, Provider, ReceiptStatus};
 use ledger::operations::{RecordDelivery, RecordReceipt};
 use ledger::{Command, Operation, View};
 use notifications::backoff::Backoff;
@@ -230,11 +230,10 @@ impl<'a, T: Transport> Sender<'a, T> {
     }
 
     fn result_commands(&self, batch: &[Completed]) -> Vec<Command> {
-        let level = self.node.replica.with_latest_view(|view: &View| view.level());
         let medium = self.medium;
         let operation =
             |&(Attempt { commitment, sequence, .. }, provider): &Completed| match provider {
-                Some(provider) if level.supports(Feature::DeliveryReceipts) => {
+                Some(provider) => {
                     let status = ReceiptStatus::Accepted;
                     Operation::RecordReceipt(RecordReceipt {
                         commitment,
@@ -243,8 +242,8 @@ impl<'a, T: Transport> Sender<'a, T> {
                         status,
                     })
                 }
-                _ => {
-                    let accepted = provider.is_some();
+                None => {
+                    let accepted = false;
                     Operation::RecordDelivery(RecordDelivery {
                         commitment,
                         sequence,

@@ -9,7 +9,7 @@ use super::visit::Visit;
 use super::{TASK_NAME, Transport, plan};
 use crate::limits::{MESSAGE_BATCH, MESSAGE_POLL_INTERVAL, MESSAGE_SWEEP_BATCH};
 use crate::node::Node;
-use ledger::model::{CommitmentId, Feature, Medium, Moment, PatientMessage, Topic};
+use ledger::model::{CommitmentId, Medium, Moment, PatientMessage, Topic};
 use ledger::operations::QueueMessage;
 use ledger::{Command, Operation, View};
 use notifications::timing::Timing;
@@ -28,8 +28,7 @@ pub async fn run<T: Transport>(node: &Node, transport: Arc<T>) {
 async fn queue_messages<T: Transport>(node: &Node, transport: &Arc<T>, senders: &[Sender<'_, T>]) {
     let mut candidates = Candidates::default();
     loop {
-        let is_enabled = |view: &View| view.level().supports(Feature::Messages);
-        if !node.replica.is_leader() || !node.replica.with_latest_view(is_enabled) {
+        if !node.replica.runs_workers() {
             candidates = Candidates::default();
             senders.iter().for_each(Sender::clear);
             transport.publish_backlog(Backlog::default());

@@ -4,7 +4,7 @@
 
 use super::callers::CallerGroup;
 use super::people::{
-    coverage_change, institution, order_scope, policy_at_level, random_person, random_scope,
+    coverage_change, institution, order_scope, policy_with_details, random_person, random_scope,
 };
 use crate::cluster::country::operator;
 use ledger::model::{
@@ -64,7 +64,7 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
         }
         30 | 31 => {
             let (version, _) = view.policy()?;
-            let next = policy_at_level(PolicyVersion(version.0 + 1), view.level());
+            let next = policy_with_details(PolicyVersion(version.0 + 1));
             (operator(), Operation::PutPolicy(PutPolicy { replaces: Some(version), policy: next }))
         }
         _ => {

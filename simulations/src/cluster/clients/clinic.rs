@@ -1,6 +1,5 @@
 //! A simulated clinic that publishes its schedule and quotas, opens more weeks of slots, and
-//! manages its appointments and waiting list. These operations cannot enter the log until the
-//! cluster's feature level is raised.
+//! manages its appointments and waiting list.
 
 use super::callers::CallerGroup;
 use super::people::random_person;

@@ -11,7 +11,7 @@ use crate::cluster::mesh::Mesh;
 use crate::cluster::mutant::Mutant;
 use crate::cluster::record::{RecordedRead, Recorder};
 use crate::cluster::trace::Trace;
-use ledger::model::{Author, CommitmentId, Feature, Place, RequestId, Revision, Role, Triage};
+use ledger::model::{Author, CommitmentId, Place, RequestId, Revision, Role, Triage};
 use ledger::operations::{
     Arrive, AttachEnvelope, Cancel, Confirm, Discharge, Hold, HoldItem, HoldOrBook, Release,
 };
@@ -230,9 +230,7 @@ impl Desk {
             // steps.
             let principal = self.next_principal();
             let node = self.context.mesh.random_node(&mut self.rng);
-            let level = node.as_ref().map(|(_, replica)| replica.view().level());
-            let requires_scanner = level.is_some_and(|level| level.supports(Feature::Diversion))
-                && self.rng.random_ratio(1, 3);
+            let requires_scanner = self.rng.random_ratio(1, 3);
             let mut referral = random_request(&mut self.rng, requires_scanner);
             // Half of the referrals come with initial offers planned in advance. The others leave
             // the search for a place to the dispatcher.

@@ -6,9 +6,9 @@ use crate::cluster::clock::true_time;
 use crate::cluster::country::operator;
 use crate::cluster::gateway::link;
 use ledger::model::{
-    Action, Actions, BasisKind, Coverage, Day, Disposition, Feature, FeatureLevel, InstitutionCode,
-    JournalDays, Moment, Overcapacity, PersonId, Policy, PolicyVersion, Purpose, Purposes,
-    ReferralTimes, Role, Roles, Routing, Rule, Scope, Text, Triage,
+    Action, Actions, BasisKind, Coverage, Day, Disposition, InstitutionCode, JournalDays, Moment,
+    Overcapacity, PersonId, Policy, PolicyVersion, Purpose, Purposes, ReferralTimes, Role, Roles,
+    Routing, Rule, Scope, Text, Triage,
 };
 use ledger::operations::{AffiliationLine, FeedAffiliations, PutPolicy};
 use ledger::{Command, Operation};
@@ -41,14 +41,14 @@ fn person(number: u32) -> PersonId {
 }
 
 /// Returns the commands that register everyone and install the first policy.
-pub fn bootstrap_commands(level: FeatureLevel) -> Vec<Command> {
+pub fn bootstrap_commands() -> Vec<Command> {
     let feeds = (0..2).map(|institution| {
         let members = (0..PEOPLE_COUNT).filter(|number| number % 2 == institution);
         let lines = members.map(|number| affiliation_line(number, Coverage::Active)).collect();
         affiliation_feed(institution, 1, lines)
     });
     let mut commands: Vec<_> = feeds.map(Command::without_request_id).collect();
-    let put = PutPolicy { replaces: None, policy: policy_at_level(PolicyVersion(1), level) };
+    let put = PutPolicy { replaces: None, policy: policy_with_details(PolicyVersion(1)) };
     commands.push(Command {
         author: Some(operator()),
         ..Command::without_request_id(Operation::PutPolicy(put))
@@ -106,10 +106,9 @@ pub fn order_scope() -> Scope {
 /// The policy's limit on how many emergency patients may be sent to a ward that is already full.
 pub const OVERCAPACITY_MAX: u32 = 2;
 
-/// As [`policy`], but it allows patients' details if the cluster can store them.
-pub fn policy_at_level(version: PolicyVersion, level: FeatureLevel) -> Policy {
-    let details_days = level.supports(Feature::DetailsOnDisk).then_some(400);
-    Policy { details_days, ..policy(version) }
+/// As [`policy`], but it allows patients' details.
+pub fn policy_with_details(version: PolicyVersion) -> Policy {
+    Policy { details_days: Some(400), ..policy(version) }
 }
 
 /// Returns the policy with this version number. Consent is a valid legal basis in every version,

@@ -6,8 +6,8 @@ use super::people::random_person;
 use crate::cluster::country::{FACILITY_COUNT, SLOTS_PER_AGENDA, facility_index, ward};
 use ledger::model::{
     Acceptance, AgeGroup, AgendaId, Author, BedArea, Capability, CapabilitySet, DeclineReason,
-    FacilityId, Feature, Intake, Level, Need, NeedKind, Place, Position, Referral, ReferralId,
-    ReturnReason, Role, Sex, SlotId, Specialty, Stage, SuspensionReason, SuspensionTarget, Triage,
+    FacilityId, Intake, Level, Need, NeedKind, Place, Position, Referral, ReferralId, ReturnReason,
+    Role, Sex, SlotId, Specialty, Stage, SuspensionReason, SuspensionTarget, Triage,
 };
 use ledger::operations::{
     AdvanceReferral, AnswerOffer, Arrive, CloseReferral, Discharge, EarlyCloseReason,
@@ -78,7 +78,7 @@ fn generate(view: &View, rng: &mut ChaCha8Rng) -> Option<(Author, Operation)> {
     if rng.random_ratio(1, 16) {
         return Some((receiver, random_intake(rng)));
     }
-    if view.level().supports(Feature::Diversion) && rng.random_ratio(1, 14) {
+    if rng.random_ratio(1, 14) {
         return Some((receiver, random_diversion(rng)));
     }
     let open: Vec<_> = view

@@ -6,7 +6,7 @@ use crate::v1::{NoteContent, NoteKind};
 use crate::{FieldError, Problem};
 use i18n::{Message, t};
 
-/// The name of the field for allergies. Older clients omit it, so empty means "not recorded".
+/// The name of the field for allergies. It is optional, and empty means "not recorded".
 pub const ALLERGIES: &str = "allergies";
 
 /// The usual ways to write that a patient has no known allergies.

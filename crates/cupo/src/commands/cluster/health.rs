@@ -16,11 +16,7 @@ use ledger::model::Moment;
 use output::tables::health::{PROBLEM, problem};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use tonic::Code;
 
-/// The name of the health notice for a node whose release has no health checks. No monitoring alert
-/// corresponds to it.
-const NODE_NOT_CHECKED: &str = "CupoNodeNotChecked";
 /// The name of the health problem for a server that is in `--cluster` but is not a member. No
 /// monitoring alert corresponds to it.
 const NODE_NOT_MEMBER: &str = "CupoNodeNotMember";
@@ -163,12 +159,6 @@ fn merge_problems(members: &[Member], replies: &[Reply], language: Language) -> 
                 let is_own = |it: &&HealthProblem| it.node_id.is_none_or(|id| id == health.node_id);
                 problems.extend(health.problems.iter().filter(is_own).cloned());
             }
-            Some(Err(ClientError::Rejected { status, .. }))
-                if status.code() == Code::Unimplemented =>
-            {
-                may_have_leader = true;
-                problems.push(unchecked_node_problem(node_id, language));
-            }
             Some(Err(error)) => problems.push(match error.loaded_percent() {
                 Some(percent) => node_loading_problem(node_id, address, percent, language),
                 None => {
@@ -270,17 +260,6 @@ fn node_loading_problem(
     }
 }
 
-fn unchecked_node_problem(node_id: Option<u64>, language: Language) -> HealthProblem {
-    HealthProblem {
-        condition: NODE_NOT_CHECKED.to_owned(),
-        severity: HealthSeverity::Notice.into(),
-        node_id,
-        subject: String::new(),
-        cause: t!(language, "health-node-not-checked").to_owned(),
-        remedy: t!(language, "health-node-not-checked-remedy").to_owned(),
-    }
-}
-
 fn quorum_lost_problem(has_response: bool, language: Language) -> HealthProblem {
     let cause = if has_response { t!("health-quorum-lost") } else { t!("health-no-node-responds") };
     HealthProblem {
@@ -339,11 +318,6 @@ mod tests {
         (format!("h:{id}"), Err(ClientError::Rejected { status, request: Uuid::nil() }))
     }
 
-    fn old_release_reply(id: u64) -> Reply {
-        let status = Box::new(tonic::Status::unimplemented(""));
-        (format!("h:{id}"), Err(ClientError::Rejected { status, request: Uuid::nil() }))
-    }
-
     #[test]
     fn replies_are_merged_into_one_list_and_exit_code() {
         #[track_caller]
@@ -369,8 +343,6 @@ mod tests {
         check(&replies, &["CupoNodeLoading 2"], [Exit::Other, Exit::Success]);
         let starting = ["CupoNodeDown 0", "CupoQuorumLost 0", "CupoNodeLoading 0"];
         check(&[loading_reply(1), down_reply(2)], &starting, [Exit::NoQuorum; 2]);
-        let replies = [healthy(1), old_release_reply(2), healthy(3)];
-        check(&replies, &["CupoNodeNotChecked 2"], [Exit::Success; 2]);
         let replies = [1, 2, 3, 4].map(healthy);
         check(&replies, &["CupoNodeNotMember 4"], [Exit::Other, Exit::Success]);
         let mut replies = [1, 2, 3].map(healthy);

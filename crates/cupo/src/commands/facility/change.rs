@@ -8,19 +8,18 @@ use api::v1::preview_change_request::Change;
 use api::v1::referral_service_client::ReferralServiceClient;
 use api::v1::{
     AddFacilityServiceRequest, BedArea, BedType, CloseFacilityRequest, CloseFacilityServiceRequest,
-    ConfirmCapacityRequest, ErrorReason, Facility, GetFacilityRequest, ImportFacilitiesRequest,
-    Intake, MergeFacilityRequest, ReopenFacilityRequest, ReopenFacilityServiceRequest,
-    ServiceRecord, SetIntakeRequest, SetServicePreparationRequest,
+    ConfirmCapacityRequest, GetFacilityRequest, Intake, MergeFacilityRequest,
+    ReopenFacilityRequest, ReopenFacilityServiceRequest, ServiceRecord, SetIntakeRequest,
+    SetServicePreparationRequest,
 };
 use clap::{ArgGroup, Args};
-use client::{ClientError, LATEST};
+use client::LATEST;
 use errors::Exit;
 use i18n::{localize, t};
 use input::catalogue::{self, ServiceConflict};
 use input::values;
 use ledger::limits::BEDS_PER_SERVICE_MAX;
 use ledger::model::Clues;
-use output::tables;
 
 /// Arguments that identify a facility or one of its services.
 #[derive(Clone, Debug, Args)]
@@ -119,52 +118,15 @@ pub async fn add(context: &Context, new: &NewService) -> Result<Exit, CommandErr
         return context.print_changed(&name, current.revision);
     }
     let parent = facility.name.clone();
-    let service = Some(record.clone());
+    let service = Some(record);
     let (author, request_id) = context.author_and_request_id();
     let request =
         AddFacilityServiceRequest { parent, service, author, request_id, policy_version: None };
-    let added = match request!(context, send, CatalogueServiceClient::add_facility_service, request)
-    {
-        Err(error) if is_unsupported(&error) => {
-            return add_by_import(context, &facility, record).await;
-        }
-        added => added?,
-    };
+    let added = request!(context, send, CatalogueServiceClient::add_facility_service, request)?;
     if new.beds.is_some() {
         super::edit::warn_if_unconfirmed(context, new.clues, &new.service).await?;
     }
     context.print_changed(&name, added.revision)
-}
-
-/// Returns whether the error means that `AddFacilityService` is unavailable, because the cluster's
-/// feature level is too low or the server is too old.
-fn is_unsupported(error: &ClientError) -> bool {
-    let ClientError::Rejected { status, .. } = error else { return false };
-    error.reason() == Some(ErrorReason::UpgradeUnfinished)
-        || status.code() == tonic::Code::Unimplemented
-}
-
-/// Adds a service by re-importing the facility's record with the new service included. Only an
-/// operator may import.
-async fn add_by_import(
-    context: &Context,
-    facility: &Facility,
-    service: ServiceRecord,
-) -> Result<Exit, CommandError> {
-    let name =
-        Name::Service { clues: facility.name.clues(), code: service.code.as_str() }.to_string();
-    let record = catalogue::record_with_service(facility, service);
-    let facilities = vec![record];
-    let (author, request_id) = context.author_and_request_id();
-    let request = ImportFacilitiesRequest { facilities, author, request_id, ..Default::default() };
-    let response = request!(context, send, CatalogueServiceClient::import_facilities, request)?;
-    let outcome =
-        response.outcomes.first().ok_or(ClientError::IncompleteResponse { what: "outcomes" })?;
-    if let Some(rejection) = tables::rejection_text(outcome) {
-        context.print_notice(rejection);
-        return Ok(api::reason::catalogue_entry(outcome.reason()).exit);
-    }
-    context.print_changed(&name, response.revision)
 }
 
 /// Merges a duplicate facility, so that its codes resolve to the surviving record.

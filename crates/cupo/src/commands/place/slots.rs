@@ -101,8 +101,7 @@ pub async fn run(context: &Context, args: &SlotsArgs) -> Result<Exit, CommandErr
     let page = request!(context, read, CapacityServiceClient::list_slots, request)?;
     let days: Vec<_> = page.days.iter().map(tables::free_day).collect();
     let slots: Vec<_> = page.slots.iter().map(tables::slot).collect();
-    // Servers of the first release ignore `by_day` and return slots instead of days.
-    if args.day.is_none() && slots.is_empty() {
+    if args.day.is_none() {
         context.print_table(&tables::FREE_DAY, &days)?
     } else {
         context.print_table(&tables::SLOT, &slots)?

@@ -197,8 +197,7 @@ pub async fn find_created(context: &Context, _number: u64) -> Result<Option<Valu
     subject.report(context, linearizable()).await.map(Some)
 }
 
-/// Rejects a count that is older than the ward's last one. Below feature level 12, the ledger
-/// accepts one that is five minutes older, which would bring back beds that have been filled since.
+/// Rejects a report whose count is older than a ward's last one, before any ward is recorded.
 fn check_not_outdated(
     current: &[v1::Capacity],
     counts: &[(&str, Count)],

@@ -11,7 +11,7 @@ use crate::state::GatewayState;
 use api::v1::ErrorReason;
 use api::{time, v1};
 use ledger::Event;
-use ledger::model::{ExportKind, Feature, Moment, Revision, Text};
+use ledger::model::{ExportKind, Moment, Revision, Text};
 use ledger::operations::RecordExport;
 use replica::history::{
     AuditTrailKey, EventPage, HistoryError, HistoryToken, PAGE_ENTRIES_MAX, Tree,
@@ -116,8 +116,7 @@ pub(super) async fn record_report_read(
     range: &JournalRange,
     is_export: bool,
 ) -> Result<(), ApiError> {
-    let has_kind = gateway.replica.view().level().supports(Feature::AccessReviews);
-    let kind = if is_export && has_kind { ExportKind::Report } else { ExportKind::Events };
+    let kind = if is_export { ExportKind::Report } else { ExportKind::Events };
     let export =
         RecordExport { kind, first: Revision::ZERO, last: range.last, to: Text::default() };
     gateway.record_export(call, author, export).await

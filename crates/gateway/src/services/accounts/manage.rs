@@ -16,8 +16,8 @@ use api::{FieldError, MutatingRequest, Problem, names, v1};
 use auth::accounts::StaffAccounts;
 use i18n::t;
 use ledger::model::{
-    AccountProfile, AccountStatus, Author, FacilityId, Feature, Permission, PermissionReason,
-    Permissions, Revision, Role, Username,
+    AccountProfile, AccountStatus, Author, FacilityId, Permission, PermissionReason, Permissions,
+    Revision, Role, Username,
 };
 use ledger::operations::{
     EndTakenPermission, InviteAccount, ReinviteAccount, RevokeAccount, SetAccountJob,
@@ -69,9 +69,7 @@ impl AccountManager {
             "" => self.facility.ok_or_else(|| missing("facility"))?,
             facility => names::facility(view, &field("facility"), facility)?,
         };
-        // Ignore the job during an upgrade, so that the same staff list can still be imported.
         let job = parse_job(&field("job"), input.job)?;
-        let job = if view.level().supports(Feature::StaffJobs) { job } else { None };
         let invite = InviteAccount {
             account: StaffAccounts::new_account_id(request, &username),
             profile: AccountProfile {

@@ -14,7 +14,6 @@ mod search;
 mod series;
 pub(crate) mod stranded;
 mod take;
-mod upgrade;
 mod visit_problem;
 mod ward_age;
 
@@ -27,7 +26,7 @@ use crate::streams::bookings::{self, BookingResponses};
 use api::convert::{booking, commitment, place};
 use api::{FieldError, names, time, v1};
 use i18n::t;
-use ledger::model::{CommitmentId, Ending, Feature, Moment, Place, Revision, Status as Stands};
+use ledger::model::{CommitmentId, Ending, Moment, Place, Revision, Status as Stands};
 use ledger::operations::{
     Arrive, Confirm, Correct, Discharge, Dispute, Extend, Fulfil, NoShow, Release, Routes,
     ShredEnvelope, Transfer,
@@ -103,9 +102,9 @@ impl BookingService for BookingHandler {
         &self,
         request: Request<v1::CancelBookingRequest>,
     ) -> Result<Response<v1::ChangeResponse>, Status> {
-        let operation = |view: &View, input: &v1::CancelBookingRequest| {
+        let operation = |_: &View, input: &v1::CancelBookingRequest| {
             let commitment = names::commitment("name", &input.name)?;
-            Ok(appointments::cancellation(view, commitment, input.visit_only))
+            Ok(appointments::cancellation(commitment, input.visit_only))
         };
         self.0.handle_change(request, operation).await
     }
@@ -247,8 +246,7 @@ async fn transfer_routes(
     let id = names::commitment("name", &input.name)?;
     // This node may not know of a new booking yet.
     let may_be_referred = gateway.replica.with_latest_view(|view| {
-        view.level().supports(Feature::TransferTravel)
-            && view.commitment(id).is_none_or(|booking| booking.referral().is_some())
+        view.commitment(id).is_none_or(|booking| booking.referral().is_some())
     });
     if !may_be_referred {
         return Ok(None);
@@ -279,12 +277,6 @@ async fn transfer_booking(
         ward_age::WardChoice::new(gateway, call, view, input)?.check_transfer(&transfer)?;
         Ok(Operation::Transfer(Transfer { routes: routes.clone(), ..transfer }))
     };
-    if !gateway.replica.with_latest_view(|view| view.level().supports(Feature::WholeVisits)) {
-        let view = gateway.replica.read(replica::Consistency::Linearizable, call.deadline).await?;
-        let splits_visit = |rejection: &Rejection| *rejection == Rejection::AlreadyArrived;
-        upgrade::check_newest_rules(gateway, call, input, operation(&view, input)?, splits_visit)
-            .await?;
-    }
     let changed = gateway.change(call, input, operation).await?;
     let candidate = |_: usize, choice: usize| input.candidates.get(choice);
     let mut response = gateway

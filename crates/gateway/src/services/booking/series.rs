@@ -12,7 +12,7 @@ use api::convert::schedule::{YEAR_WEEKS, numbers_to_bits};
 use api::validate::check_range;
 use api::{FieldError, Problem, names, time, v1};
 use ledger::limits::SERIES_VISITS_MAX;
-use ledger::model::{CommitmentId, Ending, Feature, PersonId, Place, SeriesOptions, Status};
+use ledger::model::{CommitmentId, Ending, PersonId, Place, SeriesOptions, Status};
 use ledger::operations::{BookSeries, CancelSeries, TransferSeries};
 use ledger::{Done, Operation, Rejection, View};
 use prost::bytes::Bytes;
@@ -38,7 +38,7 @@ pub(super) async fn book(
         .collect();
     let best_effort = input.best_effort;
     let practitioner = view.practitioner(place);
-    let options = parse_options(&view, input, person)?;
+    let options = parse_options(input, person)?;
     let operation = BookSeries { service, person, starts, best_effort, practitioner, options };
     let booker = booker_for_caller(&view, call, call.caller.resolve_author(input.author.as_ref())?);
     let now = gateway.now(&view);
@@ -81,7 +81,6 @@ pub(super) async fn book(
 }
 
 fn parse_options(
-    view: &View,
     input: &v1::BookSeriesRequest,
     person: Option<PersonId>,
 ) -> Result<Option<SeriesOptions>, FieldError> {
@@ -89,11 +88,10 @@ fn parse_options(
         return Err(FieldError::new("person", Problem::Missing));
     }
 
-    let is_supported = view.level().supports(Feature::PendingVisits);
     let options = SeriesOptions {
-        book_later: input.book_later && is_supported,
+        book_later: input.book_later,
         silent: input.silent,
-        reject_second_visit: input.reject_second_visit && is_supported,
+        reject_second_visit: input.reject_second_visit,
     };
     Ok(Some(options).filter(|options| *options != SeriesOptions::default()))
 }

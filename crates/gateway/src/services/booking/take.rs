@@ -1,6 +1,5 @@
 //! Holds and books places.
 
-use super::upgrade::check_newest_rules;
 use super::ward_age::{self, WardChoice};
 use super::{created_commitments, grant_response, hold_expiry};
 use crate::admission::CallContext;
@@ -14,9 +13,9 @@ use api::v1::ErrorReason;
 use api::{FieldError, InputError, MutatingRequest, time, v1};
 use i18n::t;
 use ledger::limits::REQUEST_SKEW_SECONDS_MAX;
-use ledger::model::{Feature, Place, Role, Status};
+use ledger::model::{Place, Role, Status};
 use ledger::operations::Hold;
-use ledger::{Command, Operation, Rejection, View};
+use ledger::{Command, Operation, View};
 use replica::Consistency;
 use uuid::Uuid;
 
@@ -35,7 +34,7 @@ pub(super) async fn hold(
     let operation = |view: &View, input: &v1::CreateHoldRequest| {
         let hold = booking::parse_hold(view, input)?;
         WardChoice::new(gateway, call, view, input)?.check_hold(&hold, input.summary.as_ref())?;
-        Ok(to_operation(view, Hold { summary: summary.clone(), ..hold }))
+        Ok(Operation::Hold(Hold { summary: summary.clone(), ..hold }))
     };
     let changed = gateway.change(call, &input, operation).await?;
 
@@ -69,7 +68,7 @@ pub(super) async fn book(
     let operation = |view: &View, input: &v1::BookRequest| {
         let hold = booking::parse_book_request(view, input)?;
         WardChoice::new(gateway, call, view, input)?.check_hold(&hold, input.summary.as_ref())?;
-        Ok(to_operation(view, Hold { summary: summary.clone(), ..hold }))
+        Ok(Operation::Hold(Hold { summary: summary.clone(), ..hold }))
     };
     let changed = match gateway.change(call, &input, operation).await {
         // An unverified account could not answer the request for consent.
@@ -176,12 +175,6 @@ fn consent_hold(input: v1::BookRequest) -> Result<v1::CreateHoldRequest, FieldEr
     })
 }
 
-/// Drops the agreed time if the cluster cannot store it yet, so that the patient still gets a bed.
-fn to_operation(view: &View, mut hold: Hold) -> Operation {
-    hold.agreed.take_if(|_| !view.level().supports(Feature::DirectTransfers));
-    Operation::Hold(hold)
-}
-
 async fn check_agreed_transfer<T: MutatingRequest + Sync>(
     gateway: &GatewayState,
     call: &CallContext,
@@ -203,12 +196,5 @@ async fn check_agreed_transfer<T: MutatingRequest + Sync>(
         let texts = t!("api-agreed-time-range", days = AGREED_DAYS_MAX);
         return Err(FieldError::inconsistent("agreed_time", texts).into());
     }
-
-    if view.level().supports(Feature::DirectTransfers) {
-        return Ok(());
-    }
-    let is_second_bed = |rejection: &Rejection| {
-        matches!(rejection, Rejection::HasAnother { .. } | Rejection::ReferralPending { .. })
-    };
-    check_newest_rules(gateway, call, input, Operation::Hold(hold), is_second_bed).await
+    Ok(())
 }

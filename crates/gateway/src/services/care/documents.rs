@@ -109,7 +109,7 @@ pub(super) async fn request(
     let operation = |view: &View, input: &v1::RequestDocumentRequest| {
         let reader = facility_or_own(view, call, &input.facility)?;
         let person = patient.find("person", view)?;
-        let has_store = has_store(gateway, view).then_some(true);
+        let has_store = has_store(gateway).then_some(true);
         Ok(Operation::RequestDocument(RequestDocument { document, person, reader, has_store }))
     };
     respond(gateway, call, None, &gateway.change(call, input, operation).await?).await
@@ -189,7 +189,7 @@ fn request_message(
     let message = document::request_message(view, id, record, now);
     let stored = message.attachment.as_ref().map(|it| it.sealed_to.clone());
     let sealed_to = stored.or(sealed_to).unwrap_or_default();
-    v1::DocumentRequest { sealed_to, accepts_upload: has_store(gateway, view), ..message }
+    v1::DocumentRequest { sealed_to, accepts_upload: has_store(gateway), ..message }
 }
 
 /// Responds with the request that a change concerned or, without `id`, created.

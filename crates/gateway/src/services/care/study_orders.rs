@@ -7,15 +7,11 @@ use crate::state::GatewayState;
 use api::free_text::reveal;
 use api::v1::ErrorReason;
 use api::{names, v1};
-use ledger::model::Feature;
 use ledger::{Rejection, View};
 use std::sync::Arc;
 
 /// Checks that the cluster may store an order, and can encrypt it.
 pub(super) fn check_enabled(gateway: &GatewayState, view: &View) -> Result<(), ApiError> {
-    if !view.level().supports(Feature::StudyOrders) {
-        return Err(Rejection::UpgradeUnfinished { level: Feature::StudyOrders.level() }.into());
-    }
     if !view.stores_details() {
         return Err(Rejection::DetailsDisabled.into());
     }

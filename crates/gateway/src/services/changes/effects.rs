@@ -4,8 +4,8 @@ use crate::services::schedules::unblocked_future_slots;
 use api::{time, v1};
 use ledger::limits::UNDO_SECONDS;
 use ledger::model::{
-    Affiliation, Clave, Coverage, Day, FacilityId, FacilityStatus, Feature, InstitutionCode,
-    Moment, PersonId, ServiceId, ServiceStatus,
+    Affiliation, Clave, Coverage, Day, FacilityId, FacilityStatus, InstitutionCode, Moment,
+    PersonId, ServiceId, ServiceStatus,
 };
 use ledger::{CareChange, Event, EventKind, ScheduleEvent, View};
 use std::collections::{BTreeMap, BTreeSet};
@@ -199,8 +199,7 @@ impl<'a> Comparison<'a> {
         let (Some((_, old)), Some((_, new))) = (self.before.policy(), self.after.policy()) else {
             return;
         };
-        let has_grace = self.after.level().supports(Feature::UndoableChanges);
-        let start = self.after.moment().plus_seconds(if has_grace { UNDO_SECONDS } else { 0 });
+        let start = self.after.moment().plus_seconds(UNDO_SECONDS);
         let [old_details, old_consents, old_journal] = old.retention();
         let [details, consents, journal] = new.retention();
 

@@ -63,9 +63,7 @@ async fn list(
     let size = pagination::page_size(input.page_size, PAGE_SIZE_MAX)?;
     let problem = Problem::UndefinedEnumValue { actual: input.kind };
     let kind = Kind::try_from(input.kind).map_err(|_| FieldError::new("kind", problem))?;
-    // Without filters, the fingerprint is that of earlier releases, so that their tokens work.
-    let kind_name = if kind == Kind::Unspecified { "" } else { kind.as_str_name() };
-    let filter = pagination::filter_fingerprint(&format!("changes{kind_name}{}", input.service));
+    let filter = pagination::filter_fingerprint(&format!("changes{kind:?}{}", input.service));
     let page = gateway.page_view_and_start(call, &input.page_token, filter, input.consistency);
     let (view, from): (_, u64) = page.await?;
 

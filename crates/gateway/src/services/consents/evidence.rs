@@ -13,7 +13,7 @@ use api::v1::send_code_request::Use;
 use api::{FieldError, MutatingRequest, names, v1};
 use auth::SessionOrigin;
 use i18n::{Message, t};
-use ledger::model::{Channel, ConsentId, Evidence, Feature, PersonId, Purpose, RequestId, Role};
+use ledger::model::{Channel, ConsentId, Evidence, PersonId, Purpose, RequestId, Role};
 use ledger::operations::{CloseConsentDispute, CountersignConsent, DisputeConsent};
 use ledger::{Operation, Rejection, View};
 use replica::Consistency;
@@ -67,7 +67,7 @@ impl Proof<'_> {
     /// Returns the kind of evidence for a consent that this caller records, once the proof has been
     /// verified.
     pub fn evidence(&self, call: &CallContext, view: &View) -> Option<Evidence> {
-        let evidence = match call.caller.authenticated_author() {
+        match call.caller.authenticated_author() {
             _ if !self.one_time_code.is_empty() && is_sole_witness_of_phone(call, view) => {
                 Some(Evidence::StaffStatement)
             }
@@ -80,8 +80,7 @@ impl Proof<'_> {
             }),
             Some(_) => Some(Evidence::StaffStatement),
             None => None,
-        };
-        if view.level().supports(Feature::ConsentEvidence) { evidence } else { None }
+        }
     }
 }
 

@@ -10,8 +10,8 @@ use api::limits::{ADULT_YEARS, NEWBORN_DAYS};
 use api::v1;
 use ledger::View;
 use ledger::model::{
-    AgeGroup, Case, Commitment, Day, DetailField, Feature, Moment, NeedKind, PersonId,
-    PersonStatus, Place, Referral, Role, Triage,
+    AgeGroup, Case, Commitment, Day, DetailField, Moment, NeedKind, PersonId, PersonStatus, Place,
+    Referral, Role, Triage,
 };
 
 /// What a patient's record says that decides their ward.
@@ -118,7 +118,7 @@ pub(super) fn corrected_age_of_case(
         Case::OfReferral { referral } => view.referral(referral).is_none_or(is_for_bed),
         Case::OfCommitment { commitment } => view.commitment(commitment).is_none_or(is_bed),
     };
-    corrected_age(view, age_years.filter(|_| may_be_bed))
+    corrected_age(age_years.filter(|_| may_be_bed))
 }
 
 /// Returns the age group for the ledger to apply to the cases of a person of this age.
@@ -129,12 +129,11 @@ pub(super) fn corrected_age_of_person(
 ) -> Option<AgeGroup> {
     let mut places = view.live_commitments_of_person(person).filter_map(|id| view.commitment(id));
     let has_bed = places.any(is_bed) || view.referrals_of(person).any(|(_, it)| is_for_bed(it));
-    corrected_age(view, age_years.filter(|_| has_bed))
+    corrected_age(age_years.filter(|_| has_bed))
 }
 
 /// The age group enters the log unencrypted, so callers pass an age only if it can affect a bed.
-fn corrected_age(view: &View, age_years: Option<u32>) -> Option<AgeGroup> {
-    let age_years = age_years.filter(|_| view.level().supports(Feature::AgeCorrections));
+fn corrected_age(age_years: Option<u32>) -> Option<AgeGroup> {
     age_years.and_then(need::required_age_group)
 }
 

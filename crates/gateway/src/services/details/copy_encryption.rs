@@ -5,7 +5,7 @@ use super::contact_source::{ContactTag, join_tag, split_tag};
 use super::encryption::{guardian_with, report_unreadable};
 use api::v1;
 use identity::{Binding, Keys};
-use ledger::model::{Detail, DetailField, Encrypted, FacilityId, Feature, PersonId};
+use ledger::model::{Detail, DetailField, Encrypted, FacilityId, PersonId};
 use ledger::operations::RewrapDetail;
 use ledger::{Operation, View};
 use prost::Message;
@@ -58,9 +58,7 @@ pub(super) fn encrypt_copy(
 }
 
 fn guardian_tag(keys: &Keys, view: &View, person: PersonId, phone: &str) -> Option<ContactTag> {
-    // An older node would read the tag as part of the phone.
-    let tag = guardian_with(keys, view, person, DetailField::Phone, phone);
-    tag.filter(|_| view.level().supports(Feature::CopyRemoval))
+    guardian_with(keys, view, person, DetailField::Phone, phone)
 }
 
 /// Returns the operations that tag the copies' phones that are a parent's or guardian's.

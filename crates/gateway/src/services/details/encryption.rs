@@ -11,7 +11,7 @@ use api::{AGE_YEARS_MAX, FieldError, Problem, v1};
 use i18n::t;
 use identity::{Binding, Day, Keys};
 use ledger::model::{
-    Detail, DetailField, Encrypted, Feature, InstitutionCode, Moment, PersonId, RepresentationKind,
+    Detail, DetailField, Encrypted, InstitutionCode, Moment, PersonId, RepresentationKind,
 };
 use ledger::operations::RewrapDetail;
 use ledger::{Operation, View};
@@ -158,10 +158,6 @@ pub(super) fn guardian_with(
     field: DetailField,
     text: &str,
 ) -> Option<ContactTag> {
-    if !view.level().supports(Feature::WitnessedAuthority) {
-        return None;
-    }
-
     let owner = view.representatives(person, view.moment()).into_iter().find(|entry| {
         entry.kind != RepresentationKind::Helper
             && decrypt_field(keys, view, entry.representative, field).as_deref() == Some(text)
@@ -179,7 +175,7 @@ pub(super) fn retag(
 ) -> Option<RewrapDetail> {
     let plaintext = decrypt_plaintext(keys, view, person, field)?;
     let (text, former) = split_tag(view, person, field, &plaintext);
-    if former == tag || !view.level().supports(Feature::WitnessedAuthority) {
+    if former == tag {
         return None;
     }
 

@@ -29,7 +29,7 @@ pub(super) use returning::{check_return_wards, return_wards};
 pub(super) use sources::{apply_curp, store_from_account, store_from_feed};
 pub(super) use summary::is_summary_omitted;
 pub(crate) use write::mark_phone_verified;
-pub(super) use write::{initial_summary, tag_contacts_of_representatives};
+pub(super) use write::{check_enabled, initial_summary, tag_contacts_of_representatives};
 
 use crate::state::GatewayState;
 use api::v1::details_service_server::DetailsService;

@@ -14,7 +14,7 @@ use api::{FieldError, Problem, names, time, v1};
 use i18n::t;
 use identity::Binding;
 use identity::Keys;
-use ledger::model::{FacilityId, Feature, NoteKind, ReferralId, ReferralNote};
+use ledger::model::{FacilityId, NoteKind, ReferralId, ReferralNote};
 use ledger::operations::AddReferralNote;
 use ledger::{Operation, View};
 use prost::Message;
@@ -57,7 +57,7 @@ pub(super) async fn get(
         gateway.check_access(call, &view, &Resource::CareParties(parties))?;
         let mut response =
             v1::GetReferralNotesResponse { revision: view.revision().0, ..Default::default() };
-        if !view.stores_details() || !view.level().supports(Feature::ReferralNotes) {
+        if !view.stores_details() {
             return Ok(response);
         }
         let viewer = Viewer::new(&call.caller, input.author.as_ref(), &view, gateway.now(&view))?;

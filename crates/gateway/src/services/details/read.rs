@@ -18,8 +18,8 @@ use api::v1::ErrorReason;
 use api::{FieldError, names, time, v1};
 use ledger::limits::DISCLOSURES_MAX;
 use ledger::model::{
-    self, AttachmentId, Case, CommitmentId, DocumentRequestId, FacilityId, Feature, LineId,
-    PersonId, Purpose, RecoverySubject, StudyId,
+    self, AttachmentId, Case, CommitmentId, DocumentRequestId, FacilityId, LineId, PersonId,
+    Purpose, RecoverySubject, StudyId,
 };
 use ledger::operations::{Disclose, Disclosure, RecordDisclosures};
 use ledger::{Operation, Row, View};
@@ -79,7 +79,6 @@ impl GatewayState {
         if !self.accepts_requests() {
             return Err(ErrorReason::NoQuorum.into());
         }
-        let purpose = purpose.filter(|_| viewer.view.level().supports(Feature::NoteAccess));
         let record =
             RecordDisclosures { institution, purpose, disclosures: new.into_values().collect() };
         let operations = vec![Operation::RecordDisclosures(record)];

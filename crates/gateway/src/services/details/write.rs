@@ -16,7 +16,7 @@ use api::convert::{details, request};
 use api::{FieldError, MutatingRequest, Problem, names, v1};
 use i18n::t;
 use identity::Binding;
-use ledger::model::{Author, DetailField, Feature, InitialSummary, PersonId, Role};
+use ledger::model::{Author, DetailField, InitialSummary, PersonId, Role};
 use ledger::operations::{PutDetails, PutSummary, VerifyPhone};
 use ledger::{Operation, Rejection, View};
 use std::sync::Arc;
@@ -55,9 +55,8 @@ pub(super) async fn put_details(
             return Err(denied);
         }
     };
-    let stores_tags = view.level().supports(Feature::ContactSources);
     let source = match viewer.vouching_institution() {
-        Some(code) if stores_tags && !view.may_vouch_for(code, person, viewer.now) => {
+        Some(code) if !view.may_vouch_for(code, person, viewer.now) => {
             ContactSource { is_trusted: false, tag: Some(ContactTag::Outsider(code)) }
         }
         _ => ContactSource {
@@ -97,7 +96,7 @@ fn representative_tag(
     person: PersonId,
 ) -> Option<ContactTag> {
     let Viewer { view, author, .. } = *viewer;
-    if author.role != Role::Citizen || !view.level().supports(Feature::WitnessedAuthority) {
+    if author.role != Role::Citizen {
         return None;
     }
 
@@ -164,10 +163,7 @@ pub(crate) async fn mark_phone_verified(
         return Err(Rejection::PhoneChanged.into());
     }
     let mut phone = stored.ok_or(Rejection::PhoneChanged)?;
-    let mut attestation = None;
-    if view.level().supports(Feature::CodeSignIn) {
-        attestation = Some(attest(&viewer, &call.caller, person)?);
-    }
+    let attestation = Some(attest(&viewer, &call.caller, person)?);
 
     // The phone is that of the citizen who verifies it. A session that staff vouched for cannot
     // make it the person's own, because a representative's phone may have opened that session.
@@ -225,9 +221,7 @@ pub(in crate::services) fn initial_summary(
     let author = call.caller.resolve_author(input.author())?;
 
     let is_staff = author.is_some_and(|author| author.role != Role::Citizen);
-    let is_enabled = gateway.replica.with_latest_view(|view| {
-        view.level().supports(Feature::InitialSummaries) && view.stores_details()
-    });
+    let is_enabled = gateway.replica.with_latest_view(View::stores_details);
     let Some(keys) = gateway.details_keys().ok().filter(|_| is_staff && is_enabled) else {
         return Ok(None);
     };
@@ -240,12 +234,9 @@ pub(in crate::services) fn initial_summary(
     Ok(value.map(|value| Arc::new(InitialSummary { request, value, whole })))
 }
 
-/// Fails with the ledger's own rejection if storing patient details is unsupported or disabled. It
+/// Fails with the ledger's own rejection if storing patient details is disabled. It
 /// runs before the caller's access is checked.
-pub(super) fn check_enabled(view: &View) -> Result<(), Rejection> {
-    if !view.level().supports(Feature::PatientDetails) {
-        return Err(Rejection::UpgradeUnfinished { level: Feature::PatientDetails.level() });
-    }
+pub(in crate::services) fn check_enabled(view: &View) -> Result<(), Rejection> {
     view.stores_details().then_some(()).ok_or(Rejection::DetailsDisabled)
 }
 

@@ -20,7 +20,7 @@ use api::{names, v1};
 use identity::Curp;
 use ledger::limits::INCIDENT_PATIENTS_MAX;
 use ledger::model::{
-    AgeGroup, Feature, Moment, NeedKind, PersonStatus, Purpose, Referral, RequestId, Stage,
+    AgeGroup, Moment, NeedKind, PersonStatus, Purpose, Referral, RequestId, Stage,
 };
 use ledger::operations::{
     CloseReferral, EarlyCloseReason, IdentifyPatient, IncidentTarget, PatientIdentity,
@@ -117,10 +117,8 @@ async fn apply_identity(
         PersonRef::IdentifierTokens(tokens)
             if tokens.status == PersonStatus::Registered && tokens.find(&view).is_none() =>
         {
-            if view.level().supports(Feature::IdentificationUndo) {
-                let request = request::parse_uuid("request_id", &input.request_id)?;
-                register_as = Some(tokens.person_id(&view, request));
-            }
+            let request = request::parse_uuid("request_id", &input.request_id)?;
+            register_as = Some(tokens.person_id(&view, request));
             PatientIdentity::Unregistered(tokens.current_link)
         }
         _ => PatientIdentity::Known(subject.find("person", &view)?),
@@ -135,8 +133,7 @@ async fn apply_identity(
         return Ok(v1::ChangeResponse { revision: view.revision().0, ..Default::default() });
     }
 
-    let can_correct_age = view.level().supports(Feature::IdentificationUndo) && record.awaits_bed();
-    let age = corrected_age(input, record, gateway.now(&view)).filter(|_| can_correct_age);
+    let age = corrected_age(input, record, gateway.now(&view)).filter(|_| record.awaits_bed());
     let operation =
         Operation::IdentifyPatient(IdentifyPatient { referral, identity, register_as, age });
     deaths::check_confirmed(gateway, call, input.death_confirmed, &|_| Ok(operation.clone()))

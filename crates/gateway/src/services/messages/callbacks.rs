@@ -16,9 +16,9 @@ use crate::state::GatewayState;
 use axum::body::{Body, to_bytes};
 use axum::response::{IntoResponse, Response};
 use futures::future::BoxFuture;
-use ledger::model::{CommitmentId, Feature, Provider, ReceiptStatus};
+use ledger::model::{CommitmentId, Provider, ReceiptStatus};
 use ledger::operations::RecordReceipt;
-use ledger::{Command, Operation, Outcome, View};
+use ledger::{Command, Operation, Outcome};
 use notifications::Messenger;
 use notifications::channels::{CALLBACK_PATH, Callback, CallbackError, Inbound};
 use replica::Instant;
@@ -50,6 +50,10 @@ impl Callbacks {
     }
 
     async fn respond(&self, request: Request<tonic::body::Body>) -> Response {
+        if !self.gateway.replica.is_level_served() {
+            return (StatusCode::SERVICE_UNAVAILABLE, "being upgraded; retry").into_response();
+        }
+
         let (head, body) = request.into_parts();
         let name = head.uri.path().strip_prefix(CALLBACK_PATH).unwrap_or_default();
         let messenger = self.gateway.settings.messenger.borrow().clone();
@@ -108,19 +112,8 @@ impl Callbacks {
         status: ReceiptStatus,
     ) {
         let gateway = &self.gateway;
-        let level = gateway.replica.with_latest_view(|view: &View| view.level());
-        if !level.supports(Feature::DeliveryReceipts) {
-            return;
-        }
-
         let operation = if let Some((number, sequence)) = parse_id(&id) {
             let commitment = CommitmentId(number);
-            let status = match status {
-                ReceiptStatus::ProviderFault if !level.supports(Feature::ProviderFaults) => {
-                    ReceiptStatus::Undelivered
-                }
-                status => status,
-            };
             Some(Operation::RecordReceipt(RecordReceipt { commitment, sequence, provider, status }))
         } else if let Some(text) = id.strip_prefix(transfers::ID_PREFIX).and_then(parse_id) {
             Some(transfers::receipt(text, status))

@@ -49,8 +49,7 @@ pub(super) trait Source {
     fn write(gateway: &GatewayState, view: &View, id: u64, writer: Writer<'_>) -> Option<Wording>;
 
     /// Returns the operation that records an attempt's result.
-    fn record(view: &View, notice: LatestNotice, attempt: Attempt, audience: Audience)
-    -> Operation;
+    fn record(notice: LatestNotice, attempt: Attempt, audience: Audience) -> Operation;
 }
 
 /// The latest message about a record.
@@ -156,7 +155,7 @@ pub(super) async fn run<S: Source>(
     let mut retries = Retries::new();
     loop {
         tokio::time::sleep(MESSAGE_POLL_INTERVAL).await;
-        if !gateway.replica.is_leader() {
+        if !gateway.replica.runs_workers() {
             retries.clear();
             continue;
         }
@@ -245,8 +244,7 @@ async fn send_all<S: Source>(
     for (notice, audience, attempt) in futures::future::join_all(attempts).await {
         let delivered = attempt.is_sent();
         if delivered || attempt == Attempt::Rejected {
-            let record = |view: &View| S::record(view, notice, attempt, audience);
-            operations.push(gateway.replica.with_latest_view(record));
+            operations.push(S::record(notice, attempt, audience));
         }
 
         // A faulty provider may accept and lose each repetition, so those back off too.
@@ -356,8 +354,8 @@ pub(super) async fn confirm<S: Source>(
     gateway: &GatewayState,
     message: (u64, u32),
 ) -> Option<Operation> {
-    let (view, notice) = sent_notice::<S>(gateway, message).await?;
-    Some(S::record(&view, notice, Attempt::Delivered, notice.audience?))
+    let (_, notice) = sent_notice::<S>(gateway, message).await?;
+    Some(S::record(notice, Attempt::Delivered, notice.audience?))
 }
 
 /// Sends a record's message through the providers after the one that gave up on it. Returns the
@@ -385,5 +383,5 @@ pub(super) async fn resend<S: Source>(
         // The number is not to blame. Recording it as untried makes the leader repeat the message.
         audience.media = 0;
     }
-    Some(S::record(&view, notice, Attempt::Rejected, audience))
+    Some(S::record(notice, Attempt::Rejected, audience))
 }

@@ -5,7 +5,7 @@ use super::callbacks::commit;
 use super::replies::reply_source;
 use crate::state::GatewayState;
 use identity::{Binding, Keys};
-use ledger::model::{Encrypted, Feature, ReplySource};
+use ledger::model::{Encrypted, ReplySource};
 use ledger::operations::PutOptOut;
 use ledger::{Command, Operation, View};
 use workers::limits::{MESSAGE_BATCH, MESSAGE_SWEEP_PAUSE};
@@ -22,22 +22,21 @@ pub(super) fn contains(gateway: &GatewayState, view: &View, phone: &str) -> bool
 /// Stops or resumes the messages to a phone, and returns whether that succeeded.
 pub(super) async fn put(
     gateway: &GatewayState,
-    view: &View,
     phone: &str,
     opts_out: bool,
-    reply: Option<ReplySource>,
+    reply: ReplySource,
 ) -> bool {
     let Some(keys) = gateway.settings.identity_keys.get() else { return false };
-    let command = Command::without_request_id(operation(&keys, phone.as_bytes(), opts_out, reply));
-    view.level().supports(Feature::OptOuts) && commit(gateway, command).await
+    let command =
+        Command::without_request_id(operation(&keys, phone.as_bytes(), opts_out, Some(reply)));
+    commit(gateway, command).await
 }
 
 /// Records an opt-out that a provider reported when it refused the message with this ID.
 pub(super) async fn put_reported(gateway: &GatewayState, phone: &str, message_id: &str) {
     let Some(keys) = gateway.settings.identity_keys.get() else { return };
-    let view = gateway.replica.view();
-    let source = reply_source(&view, keys.reply_phone_hash(phone), message_id, None);
-    put(gateway, &view, phone, true, source).await;
+    let source = reply_source(keys.reply_phone_hash(phone), message_id, None);
+    put(gateway, phone, true, source).await;
 }
 
 fn operation(keys: &Keys, phone: &[u8], opts_out: bool, reply: Option<ReplySource>) -> Operation {
@@ -53,7 +52,7 @@ fn operation(keys: &Keys, phone: &[u8], opts_out: bool, reply: Option<ReplySourc
 pub(super) async fn rewrap(gateway: &GatewayState) {
     loop {
         tokio::time::sleep(MESSAGE_SWEEP_PAUSE).await;
-        if gateway.replica.is_leader()
+        if gateway.replica.runs_workers()
             && let Some(keys) = gateway.settings.identity_keys.get()
             && keys.versions().len() > 1
         {

@@ -7,7 +7,7 @@ use api::convert::care::facility_summary;
 use api::v1::MessageKind;
 use api::{FieldError, Problem, names, time, v1};
 use ledger::limits::RESERVATION_SECONDS;
-use ledger::model::{Audience, Feature, LineId, Moment, Notice, PrescriptionLine};
+use ledger::model::{Audience, LineId, Moment, Notice, PrescriptionLine};
 use ledger::operations::{RecordLineCall, RecordLineNotice};
 use ledger::{Operation, View};
 use notifications::OutgoingMessage;
@@ -74,20 +74,13 @@ impl Source for Pickups {
         Some(writer.pickup(id.0, pickup))
     }
 
-    fn record(
-        view: &View,
-        notice: LatestNotice,
-        attempt: Attempt,
-        audience: Audience,
-    ) -> Operation {
-        let is_recorded = view.level().supports(Feature::LinkRevocation);
-        let has_calls = view.level().supports(Feature::MedicineCalls);
+    fn record(notice: LatestNotice, attempt: Attempt, audience: Audience) -> Operation {
         Operation::RecordLineNotice(RecordLineNotice {
             line: LineId(notice.id),
             number: notice.number,
             delivered: attempt.is_sent(),
-            audience: is_recorded.then_some(audience),
-            awaits_receipt: has_calls.then_some(attempt == Attempt::Accepted),
+            audience: Some(audience),
+            awaits_receipt: Some(attempt == Attempt::Accepted),
         })
     }
 }
@@ -103,9 +96,7 @@ pub(super) fn delivery_status(
     let follow_up = line.follow_up();
     let reservation = line.reservation.as_deref();
     let is_recent = gateway.now(view).seconds_since(follow_up.queued) < RESERVATION_SECONDS;
-    let is_listed = view.level().supports(Feature::MedicineCalls)
-        && line.has_undelivered_message()
-        && (reservation.is_some() || is_recent);
+    let is_listed = line.has_undelivered_message() && (reservation.is_some() || is_recent);
     if !is_listed || view.person(line.person).ok()?.1.has_died() {
         return None;
     }

@@ -12,8 +12,7 @@ use api::convert::details::normalize_phone;
 use futures::FutureExt;
 use i18n::{Language, t};
 use ledger::model::{
-    CommitmentId, Ending, Feature, Medium, Moment, Provider, ReplyKey, ReplyOutcome, ReplySource,
-    Status,
+    CommitmentId, Ending, Medium, Moment, Provider, ReplyKey, ReplyOutcome, ReplySource, Status,
 };
 use ledger::operations::AnswerLink;
 use ledger::{Command, Operation, View};
@@ -147,12 +146,12 @@ impl Replies {
             Some(Reply::OptOut | Reply::OptIn) => {
                 let opts_out = reply == Some(Reply::OptOut);
                 let subject = gateway.settings.identity_keys.get()?.reply_phone_hash(phone);
-                let source = reply_source(&view, subject, &inbound.id, inbound.written);
+                let source = reply_source(subject, &inbound.id, inbound.written);
                 if recorded_outcome(&view, source).is_some() {
                     return None;
                 }
 
-                let is_done = opt_outs::put(gateway, &view, phone, opts_out, source).await;
+                let is_done = opt_outs::put(gateway, phone, opts_out, source).await;
                 if recorded_outcome(&*self.read().await, source) == Some(ReplyOutcome::Outdated) {
                     return None;
                 }
@@ -196,13 +195,16 @@ impl Replies {
         language: Language,
     ) -> Option<Answer> {
         let number = visit.id.0;
-        let source = reply_source(view, number, &inbound.id, inbound.written);
+        let source = reply_source(number, &inbound.id, inbound.written);
         if recorded_outcome(view, source).is_some() {
             return None;
         }
 
-        let operation =
-            Operation::AnswerLink(AnswerLink { commitment: visit.id, confirms, reply: source });
+        let operation = Operation::AnswerLink(AnswerLink {
+            commitment: visit.id,
+            confirms,
+            reply: Some(source),
+        });
         let mut command = Command::without_request_id(operation);
         command.author = Some(LINK_AUTHOR);
         command.caller.person = Some(visit.person);
@@ -247,19 +249,14 @@ impl Replies {
     }
 }
 
-/// Identifies a text to the ledger, if the cluster's level lets it remember texts.
-pub(super) fn reply_source(
-    view: &View,
-    subject: u64,
-    id: &str,
-    written: Option<Moment>,
-) -> Option<ReplySource> {
-    let key = ReplyKey { subject, id: ledger::record_hash(0, &id.as_bytes().to_vec()) };
-    view.level().supports(Feature::OrderedReplies).then_some(ReplySource { key, written })
+/// Identifies a text to the ledger.
+pub(super) fn reply_source(subject: u64, id: &str, written: Option<Moment>) -> ReplySource {
+    let key = ReplyKey { subject, id: ledger::record_hash(0, id.as_bytes()) };
+    ReplySource { key, written }
 }
 
-fn recorded_outcome(view: &View, source: Option<ReplySource>) -> Option<ReplyOutcome> {
-    Some(view.handled_reply(source?.key)?.outcome)
+fn recorded_outcome(view: &View, source: ReplySource) -> Option<ReplyOutcome> {
+    Some(view.handled_reply(source.key)?.outcome)
 }
 
 /// Says why an answer had no effect. "Nothing was changed" alone suggests that the visit stands.

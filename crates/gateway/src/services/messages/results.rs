@@ -60,7 +60,7 @@ impl Source for Results {
         Some(writer.result(news, &messenger.page_link("citizen/documents", writer.language)))
     }
 
-    fn record(_: &View, notice: LatestNotice, attempt: Attempt, audience: Audience) -> Operation {
+    fn record(notice: LatestNotice, attempt: Attempt, audience: Audience) -> Operation {
         Operation::RecordResultNotice(RecordResultNotice {
             attachment: AttachmentId(notice.id),
             withdrawn: notice.number == WITHDRAWAL,

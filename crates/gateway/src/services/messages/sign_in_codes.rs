@@ -18,7 +18,7 @@ use auth::{CitizenSignIn, SessionOrigin};
 use i18n::{Language, t};
 use identity::Keys;
 use ledger::limits::{CODE_VALID_SECONDS, SIGN_IN_CODE_INTERVAL_SECONDS};
-use ledger::model::{Feature, Medium, PersonId, PhoneAttestation};
+use ledger::model::{Medium, PersonId, PhoneAttestation};
 use ledger::operations::{EnterSignInCode, IssueSignInCode};
 use ledger::{Applied, Command, Done, Operation, Outcome, Rejection, View};
 use notifications::{Messenger, OutgoingMessage};
@@ -50,10 +50,7 @@ impl Setup {
         let budget = settings.authenticator.as_ref()?.citizen_sign_in()?.codes_per_day();
         let messenger = settings.messenger.borrow().clone()?;
         let keys = settings.identity_keys.get()?;
-        let is_offered = budget > 0
-            && messenger.supports(Medium::Phone)
-            && view.stores_details()
-            && view.level().supports(Feature::CodeSignIn);
+        let is_offered = budget > 0 && messenger.supports(Medium::Phone) && view.stores_details();
         is_offered.then_some(Self { keys, messenger, budget })
     }
 }

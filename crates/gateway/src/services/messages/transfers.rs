@@ -41,7 +41,7 @@ pub(super) async fn run(gateway: &GatewayState, messenger: &Arc<Messenger>) {
     let starting = async {
         loop {
             tokio::time::sleep(MESSAGE_POLL_INTERVAL).await;
-            if gateway.replica.is_leader() {
+            if gateway.replica.runs_workers() {
                 start_due(gateway, messenger, &started).await;
                 time_out(gateway).await;
             }

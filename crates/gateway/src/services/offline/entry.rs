@@ -19,8 +19,7 @@ use calendar::DAY_MINUTES;
 use calendar::schedule::{is_closed_at, moment_at_minute};
 use ledger::limits::{CANDIDATES_MAX, REASON_BYTES_MAX};
 use ledger::model::{
-    Day, Feature, Moment, OfflineEntry, OfflineKind, OfflineProblem, PersonId, Place, ServiceId,
-    Text,
+    Day, Moment, OfflineEntry, OfflineKind, OfflineProblem, PersonId, Place, ServiceId, Text,
 };
 use ledger::operations::RecordOfflineEntry;
 use ledger::{Operation, Rejection, View};
@@ -35,10 +34,6 @@ pub(super) async fn send(
     let call = &call.with_author(input.author.as_ref())?;
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
     let mut operation = parse(gateway, call, &view, input)?;
-    if !view.level().supports(Feature::OfflineReception) {
-        let level = Feature::OfflineReception.level();
-        return Err(Rejection::UpgradeUnfinished { level }.into());
-    }
 
     // The ledger ignores a repetition, which must not register its patient again either.
     if view.offline_record(input.entry).is_none() {

@@ -10,7 +10,7 @@ use api::limits::STATEMENT_PAGE_SIZE_MAX;
 use api::{FieldError, Problem, names, time, v1};
 use figures::{CareKind, CareTotal, Line, LineKey, Parties, Recorder, STATEMENT_DELAY_SECONDS};
 use ledger::View;
-use ledger::model::{CommitmentId, Day, Feature, InstitutionCode, Moment, Revision};
+use ledger::model::{CommitmentId, Day, InstitutionCode, Moment, Revision};
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
@@ -63,12 +63,11 @@ impl Statement {
         Ok(day..=day)
     }
 
-    fn describe_month(self, recorder: &Recorder, view: &View) -> v1::StatementMonth {
+    fn describe_month(self, recorder: &Recorder) -> v1::StatementMonth {
         let Period { first, last } = self.month;
-        let is_recording = view.level().supports(Feature::Statements);
         let incomplete = (first.0..=last.min(Day::from_moment(self.now)).0)
             .map(Day)
-            .filter(|day| !is_recording || recorder.may_lack_care(*day, self.first_retained));
+            .filter(|day| recorder.may_lack_care(*day, self.first_retained));
 
         v1::StatementMonth {
             month: month_text(first),
@@ -86,12 +85,12 @@ pub(super) async fn get(
     let view = gateway.read(call, Some(&LINEARIZABLE)).await?;
     let statement = Statement::parse(gateway, call, &view, &input.institution, &input.month)?;
 
-    read_figures(gateway, view, move |recorder, view| {
+    read_figures(gateway, view, move |recorder, _| {
         let totals = recorder.care_totals(&(statement.month.first..=statement.month.last))?;
         Ok(v1::GetStatementResponse {
             revision: recorder.revision().0,
             institution: names::institution_name(statement.institution),
-            month: Some(statement.describe_month(recorder, view)),
+            month: Some(statement.describe_month(recorder)),
             totals: totals_of(statement.institution, totals),
         })
     })
@@ -125,7 +124,7 @@ pub(super) async fn list_lines(
     let token = PageToken::<LineKey>::read(&input.page_token, filter)?;
     let from = token.map_or(LineKey::FIRST, |token| token.key);
 
-    read_figures(gateway, view, move |recorder, view| {
+    read_figures(gateway, view, move |recorder, _| {
         let lines = recorder.care_lines(&days, is_wanted, from, size + 1)?;
         let revision = recorder.revision();
         let next = lines.get(size).map(|line| PageToken::new(revision, line.key(), filter));
@@ -133,7 +132,7 @@ pub(super) async fn list_lines(
             lines: lines.iter().take(size).map(line_message).collect(),
             next_page_token: next.map_or_else(String::new, PageToken::text),
             revision: revision.0,
-            month: Some(statement.describe_month(recorder, view)),
+            month: Some(statement.describe_month(recorder)),
         })
     })
     .await

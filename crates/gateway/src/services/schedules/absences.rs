@@ -71,7 +71,7 @@ pub(super) fn drop_before(schedule: &mut Schedule, day: Day) {
     store(schedule, list);
 }
 
-/// Stores the imports that have absences. Without any, the schedule needs no feature level 9.
+/// Stores the imports that have absences.
 fn store(schedule: &mut Schedule, mut list: Vec<AbsenceImport>) {
     list.retain(|import| !import.absences.is_empty() || !import.replaced.is_empty());
     list.order_by_key(|import| import.practitioner);

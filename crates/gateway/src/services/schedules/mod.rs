@@ -13,14 +13,12 @@ use crate::state::GatewayState;
 use api::Order as _;
 use api::convert::{agenda, commitment, request, schedule};
 use api::{FieldError, MutatingRequest, Problem, names, time, v1};
-use calendar::schedule::{
-    Calendar, SlotLayout, find_overlap, find_practitioner_overlap, has_slots,
-};
+use calendar::schedule::{Calendar, SlotLayout, find_practitioner_overlap, has_slots};
 use calendar::{LocalDate, TZ_DATA_VERSION, Zone, official_holiday_on};
 use i18n::t;
 use ledger::model::{
-    Closure, CommitmentId, Day, ExpectedRevision, Feature, Moment, Place, RequestId, Revision,
-    Schedule, ServiceId, ServiceKind, Shift, SlotId, Text, Timetable,
+    Closure, CommitmentId, Day, ExpectedRevision, Moment, Place, RequestId, Revision, Schedule,
+    ServiceId, ServiceKind, Shift, SlotId, Text, Timetable,
 };
 use ledger::operations::PutSchedule;
 use ledger::{Operation, Rejection, View};
@@ -44,9 +42,6 @@ struct EditContext {
     schedule: Option<Schedule>,
     today: Day,
     zone: Zone,
-    /// Whether the cluster's feature level supports practitioners as resources. If so, the shifts
-    /// of different practitioners may overlap.
-    supports_practitioners: bool,
     /// Whether this request was already applied.
     is_retry: bool,
 }
@@ -223,9 +218,7 @@ fn check_contact(schedule: &Schedule, kind: ServiceKind) -> Result<(), FieldErro
 
 /// Rejects overlapping shifts.
 fn check_no_overlap(field: &str, shifts: &[Shift], before: &EditContext) -> Result<(), FieldError> {
-    let overlap =
-        if before.supports_practitioners { find_practitioner_overlap } else { find_overlap };
-    let Some((both, date)) = overlap(shifts, before.today) else { return Ok(()) };
+    let Some((both, date)) = find_practitioner_overlap(shifts, before.today) else { return Ok(()) };
     let [first, second] = both
         .map(|at| shifts[at].from_minute)
         .map(|minute| format!("{}:{:02}", minute / 60, minute % 60));
@@ -255,10 +248,8 @@ async fn apply_schedule_change(
     if !is_retry && options.expected.is_some_and(|it| it.conflicts(version, view.revision())) {
         return Err(Rejection::EditConflict.into());
     }
-    let supports_practitioners = view.level().supports(Feature::PractitionerResources);
     let schedule = existing.map(|existing| existing.schedule.clone());
-    let mut schedule =
-        edit(EditContext { schedule, today, zone, supports_practitioners, is_retry })?;
+    let mut schedule = edit(EditContext { schedule, today, zone, is_retry })?;
     check_contact(&schedule, service.profile.kind)?;
     if options.skip_if_unchanged && existing.is_some_and(|existing| existing.schedule == schedule) {
         let schedule = schedule_message(&view, id, now);
@@ -358,8 +349,7 @@ fn put_schedule(
     let calendar = Calendar { zone, holidays: view.holidays_at(service.facility) };
     let open = existing.map_or(Moment::ZERO, |existing| existing.horizon.until);
     let version = existing.map_or(Revision::ZERO, |existing| existing.version);
-    let is_staffed = view.level().supports(Feature::PractitionerResources);
-    let layout = SlotLayout::new(&schedule, calendar, now, open, is_staffed).ok()?;
+    let layout = SlotLayout::new(&schedule, calendar, now, open).ok()?;
     let sessions = layout.sessions(&schedule, calendar, now).ok()?;
     let SlotLayout { horizon, shapes, practitioners } = layout;
     let staffed = practitioners.as_ref().map(|_| true);
@@ -439,11 +429,9 @@ fn affected_bookings(
 
 /// Returns whether a schedule assigns practitioners but its slots do not record them, because the
 /// slots were generated at an older feature level.
-fn lacks_practitioners(view: &View, existing: &Timetable) -> bool {
+fn lacks_practitioners(existing: &Timetable) -> bool {
     let mut shifts = existing.schedule.shifts.iter().chain(&existing.schedule.extras);
-    view.level().supports(Feature::PractitionerResources)
-        && existing.staffed.is_none()
-        && shifts.any(|shift| shift.practitioner.is_some())
+    existing.staffed.is_none() && shifts.any(|shift| shift.practitioner.is_some())
 }
 
 fn schedule_message(view: &View, id: ServiceId, now: Moment) -> Option<v1::Schedule> {
@@ -480,7 +468,7 @@ fn schedule_message(view: &View, id: ServiceId, now: Moment) -> Option<v1::Sched
         time_zone: existing.zone.to_string(),
         zone_data: existing.zone_data.to_string(),
         outdated: (&*existing.zone, &*existing.zone_data) != (zone.name(), TZ_DATA_VERSION)
-            || lacks_practitioners(view, existing),
+            || lacks_practitioners(existing),
         blocked_times: crate::search::slots::blocked_times(view, service, zone, now),
         holidays: holidays.collect(),
         overbooking_percent: attendance.overbooking_percent(overbooking_max.unwrap_or(0)).into(),

@@ -6,9 +6,9 @@ use crate::state::GatewayState;
 use api::convert::staff;
 use api::v1;
 use auth::UnverifiedClaims;
-use ledger::model::{Feature, StaffMember};
+use ledger::model::StaffMember;
 use ledger::operations::PutDisplayName;
-use ledger::{Command, Operation, View};
+use ledger::{Command, Operation};
 use replica::Instant;
 
 /// Returns the caller's display name. If a staff login has no stored name, uses the `name` claim of
@@ -20,8 +20,7 @@ pub(crate) fn caller_name(
     authorization: Option<&str>,
 ) -> Option<String> {
     let member = StaffMember::Login { author: call.caller.author? };
-    let read = |view: &View| (view.display_name(member).cloned(), view.level());
-    let (stored, level) = gateway.replica.with_latest_view(read);
+    let stored = gateway.replica.with_latest_view(|view| view.display_name(member).cloned());
     if let Some(stored) = stored {
         return Some(stored.text.to_string());
     }
@@ -33,9 +32,7 @@ pub(crate) fn caller_name(
     let text = name.text.to_string();
     // Try to store the name at most once per interval, so that a failing write is not repeated on
     // every page load.
-    if level.supports(Feature::DisplayNames)
-        && gateway.read_audit.insert_if_new(("display name", caller.author), Instant::now())
-    {
+    if gateway.read_audit.insert_if_new(("display name", caller.author), Instant::now()) {
         let put = PutDisplayName { member, name: Some(name), keep_existing: true };
         let operation = Operation::PutDisplayName(put);
         let command =

@@ -4,7 +4,7 @@ use super::StreamClient;
 use api::convert::{agenda, booking, capacity};
 use api::{FieldError, InputError, Problem, names, v1};
 use ledger::model::{
-    AgendaId, CallerContext, CommitmentId, FacilityId, Feature, Moment, RequestId, ServiceId,
+    AgendaId, CallerContext, CommitmentId, FacilityId, Moment, RequestId, ServiceId,
 };
 use ledger::operations::{
     Arrive, Discharge, Dispute, Fulfil, Heartbeat, NoShow, PublishAgenda, WithdrawAgenda,
@@ -39,11 +39,7 @@ impl StreamClient {
                 RequestId::Stream { stream: self.stream_id, sequence: item.sequence }
             }
         };
-        // Record the stream's facility as the caller's facility, if the cluster's feature level
-        // supports that.
-        let facility =
-            if view.level().supports(Feature::OwnershipChecks) { self.facility } else { None };
-        let caller = CallerContext { facility, ..CallerContext::NONE };
+        let caller = CallerContext { facility: self.facility, ..CallerContext::NONE };
         let Self { author, policy, .. } = *self;
         Ok(Command { request, not_after, author, caller, policy, operation })
     }

@@ -26,7 +26,6 @@ use presence::StreamPresence;
 use replica::{Consistency, Instant, Priority, Watch};
 use std::future::ready;
 use std::sync::Arc;
-use tonic::metadata::MetadataMap;
 use tonic::{Status, Streaming};
 use v1::stream_capacity_response::Message as Down;
 
@@ -37,31 +36,11 @@ pub(crate) type FacilityStream = ResponseStream<v1::StreamCapacityResponse>;
 /// anyway gets the live commitments.
 const NO_REVISION: Revision = Revision::ZERO;
 
-/// The program that opens a stream.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Program {
-    /// `cupo` itself. The agent of release 1.1.0 never resumes from `StreamOpened`, but needs the
-    /// revision in it to find the slots that staff blocked during an outage.
-    Cupo,
-    /// Any other.
-    Other,
-}
-
-impl Program {
-    /// Recognises `cupo` by the headers that every release sends, since none names itself.
-    pub(crate) fn of(metadata: &MetadataMap) -> Self {
-        let is_tonic =
-            metadata.get("user-agent").is_some_and(|name| name.as_bytes().starts_with(b"tonic/"));
-        if is_tonic && metadata.contains_key("x-request-id") { Self::Cupo } else { Self::Other }
-    }
-}
-
 /// Opens a stream. Its first message identifies the facility.
 pub(crate) fn open(
     gateway: &Arc<GatewayState>,
     call: CallContext,
     rate_limit_key: RateLimitKey,
-    program: Program,
     mut messages: Streaming<v1::StreamCapacityRequest>,
 ) -> Result<FacilityStream, ApiError> {
     let permit = gateway.resumable_stream_permit()?;
@@ -75,7 +54,7 @@ pub(crate) fn open(
         let Some(first) = first else {
             return Ok(stream::empty().left_stream());
         };
-        let start = StreamStart::read(&shared, &call, rate_limit_key, program, &first)
+        let start = StreamStart::read(&shared, &call, rate_limit_key, &first)
             .await
             .map_err(|error| error.status(language))?;
         Ok::<_, Status>(start.run(first, messages, language).right_stream())
@@ -116,7 +95,6 @@ impl StreamStart {
         gateway: &Arc<GatewayState>,
         call: &CallContext,
         rate_limit_key: RateLimitKey,
-        program: Program,
         first: &v1::StreamCapacityRequest,
     ) -> Result<Self, ApiError> {
         let stream_id = request::parse_uuid("stream_id", &first.stream_id)?;
@@ -163,9 +141,8 @@ impl StreamStart {
             facility,
             people.filter_map(|id| view.commitment(id)?.person),
         );
-        let revision = if program == Program::Cupo { view.revision() } else { NO_REVISION };
         let live = live_commitment_messages(&gateway, &view, facility).into_iter().map(Down::Live);
-        let initial_messages = [opened(revision)].into_iter().chain(live).collect();
+        let initial_messages = [opened(NO_REVISION)].into_iter().chain(live).collect();
         let changes = (gateway.replica.watch(view.revision())?, view.revision());
         Ok(Self { gateway, sender, initial_messages, changes: Some(changes) })
     }

@@ -7,7 +7,7 @@
 use crate::state::GatewayState;
 use api::v1::{self, capacity_item::Item};
 use ledger::limits::OFFLINE_AFTER_SECONDS;
-use ledger::model::{FacilityId, Feature, Moment, PresenceReport, PresenceSignal};
+use ledger::model::{FacilityId, Moment, PresenceReport, PresenceSignal};
 
 /// The signals of one facility's stream.
 pub(super) struct StreamPresence {
@@ -40,7 +40,7 @@ impl StreamPresence {
                 Some(last) => now.seconds_since(last) < OFFLINE_AFTER_SECONDS,
                 None => view.has_agent(facility),
             };
-            if self.keeps_pace && view.level().supports(Feature::FacilityPresence) {
+            if self.keeps_pace {
                 let signal = PresenceSignal::Agent;
                 gateway.presence.add(PresenceReport { facility, signal, screen: 0 });
             }

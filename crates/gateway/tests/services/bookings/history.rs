@@ -2,11 +2,12 @@
 
 use crate::auditing::signing_settings;
 use crate::authorization::with_headers;
-use crate::world::{MemoryNetwork, World, book, member, reason, request_id, serve, settings, ward};
+use crate::world::{MemoryNetwork, World, book, reason, request_id, serve, settings, ward};
 use api::v1;
 use api::v1::audit_service_client::AuditServiceClient;
 use api::v1::details_service_client::DetailsServiceClient;
 use api::v1::list_booking_history_request::By;
+use ledger::model::FeatureLevel;
 use replica::history::IndexStorage;
 use replica::{Dependencies, Replica};
 use std::sync::Arc;
@@ -103,7 +104,7 @@ async fn lagging_index_fails_queries_instead_of_omitting_events() {
         Arc::new(|fatal| panic!("fatal replica error: {fatal}")),
     );
     let replica = Replica::start(settings(1), parts).await.expect("start the replica");
-    replica.initialize(vec![member(1)]).await.expect("bootstrap the cluster");
+    crate::world::initialize(&replica, 1, FeatureLevel::NEWEST).await;
     let world = World::from_node(serve(replica.clone(), signing_settings()).await);
     world.put_institution("IMB").await;
     while replica.history_revision().is_none_or(|revision| revision.0 == 0) {

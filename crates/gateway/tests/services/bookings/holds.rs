@@ -191,7 +191,6 @@ async fn transfer_moves_a_booking_atomically() {
 #[tokio::test]
 async fn second_bed_needs_opt_in_and_reports_the_conflict() {
     let world = set_up().await;
-    world.upgrade_to_newest().await;
     let mut desk = world.booking().await;
     let asked = |another| {
         let person = vec![7; 16].into();
@@ -211,7 +210,6 @@ async fn second_bed_needs_opt_in_and_reports_the_conflict() {
 async fn patients_in_full_wards_can_be_exchanged() {
     const OTHER_HOSPITAL: &str = "OCIMB000022";
     let world = World::new(1).await;
-    world.upgrade_to_newest().await;
     let mut desk = world.booking().await;
     let mut names = Vec::new();
     for clues in [HOSPITAL, OTHER_HOSPITAL] {
@@ -241,7 +239,6 @@ async fn patients_in_full_wards_can_be_exchanged() {
 #[tokio::test]
 async fn early_arrival_error_shows_the_clinics_local_time() {
     let world = World::new(1).await;
-    world.upgrade_to_newest().await;
     let clinic = crate::world::hospital("OCIMB000010", 1);
     world
         .import(vec![v1::FacilityRecord { time_zone: "America/Hermosillo".into(), ..clinic }])

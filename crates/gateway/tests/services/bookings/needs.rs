@@ -12,7 +12,6 @@ use input::policy::example_pathways;
 
 async fn with_pathways() -> (World, Client) {
     let (world, client) = set_up().await;
-    world.upgrade_to_newest().await;
     put_table(&world, example_pathways()).await.expect("put the policy");
     (world, client)
 }

@@ -118,7 +118,6 @@ impl Clinic {
         let settings =
             Settings { messenger, jitsi, message_sweeps: Arc::clone(&sweeps), ..keys(1) };
         let world = World::with_settings(1, settings).await;
-        world.upgrade_to_newest().await;
         let mut policy = v1::Policy { details_days: 90, ..policy() };
         policy.rules[0].purposes.push(v1::Purpose::Prescription.into());
         policy.rules[0].purposes.push(v1::Purpose::Teleconsultation.into());

@@ -426,7 +426,6 @@ async fn feed_stores_details_only_for_people_who_need_them() {
 #[tokio::test]
 async fn details_follow_a_merge_and_a_key_rotation() {
     let old = World::with_settings(1, keys(1)).await;
-    old.upgrade_to_newest().await;
     old.hospital(HOSPITAL, 1).await;
     set_details_days(&old, 90).await;
     let gateway =

@@ -9,11 +9,7 @@ use crate::world::{World, book, request_id, ward};
 use api::v1;
 use api::v1::booking_service_client::BookingServiceClient as Bookings;
 use api::v1::details_service_client::DetailsServiceClient as Details;
-use ledger::model::{Author, FeatureLevel, Role};
-use ledger::operations::RaiseLevel;
-use ledger::{Command, Operation};
-use std::time::Duration;
-use tokio::time::Instant;
+use ledger::model::Role;
 
 fn summary(characters: usize) -> v1::CaseSummary {
     let reason = "Niña con fiebre.\nAñadió".chars().cycle().take(characters).collect();
@@ -58,15 +54,9 @@ async fn long_reason_reaches_the_receiver_whole_from_the_disk() {
 
 #[tokio::test]
 async fn emergency_keeps_the_start_of_its_reason_at_level_twelve() {
-    let world = World::with_settings(1, registry::keys(1)).await;
+    let world = World::before_upgrade(registry::keys(1)).await;
     world.hospital(HOSPITAL, 4).await;
     world.report(HOSPITAL, 1, 4).await;
-    let raise = Command {
-        author: Some(Author { principal: 1, role: Role::Operator }),
-        ..Command::without_request_id(Operation::RaiseLevel(RaiseLevel { to: FeatureLevel(12) }))
-    };
-    let deadline = Instant::now() + Duration::from_secs(10);
-    world.nodes[0].replica.propose(vec![raise], deadline).await.expect("raise the level");
     set_details_days(&world, 90).await;
     let patient = registry::register(&registry::curp("XEXA400413MOCXXXA"));
     let patient = world.people().await.register_person(patient).await.expect("register her");

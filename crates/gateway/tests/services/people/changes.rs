@@ -10,7 +10,6 @@ use v1::change_service_client::ChangeServiceClient;
 use v1::preview_change_request::Change;
 
 async fn client(scenario: &Scenario) -> ChangeServiceClient<Channel> {
-    scenario.world.upgrade_to_newest().await;
     ChangeServiceClient::new(scenario.world.channel(0).await)
 }
 

@@ -38,7 +38,6 @@ async fn start(nodes: u64, codes_per_day: Option<u32>) -> (World, Phone) {
         ..keys(1)
     };
     let world = World::with_settings(nodes, settings).await;
-    world.upgrade_to_newest().await;
     let put = v1::PutPolicyRequest {
         policy: Some(v1::Policy { details_days: 90, ..policy() }),
         author: Some(OPERATOR),

@@ -9,10 +9,8 @@ use api::v1::audit_service_client::AuditServiceClient;
 use api::v1::event::Happening;
 use bytes::Bytes;
 use gateway::Settings;
-use ledger::Operation;
 use ledger::limits::REASON_BYTES_MAX;
-use ledger::model::{CommitmentId, Feature, Revision, Text};
-use ledger::operations::{Correct, Dispute};
+use ledger::model::{CommitmentId, Revision, Text};
 
 const HOSPITAL: &str = "OCIMB000010";
 const ANA: &str = "XEXA400413MOCXXXA";
@@ -92,7 +90,6 @@ fn journal_has_marker(world: &World) -> bool {
 #[tokio::test]
 async fn reasons_are_encrypted_and_hidden_by_erasure_after_a_merge() {
     let world = full_hospital(keys(1)).await;
-    world.upgrade_to_newest().await;
     let ana = registered(&world, ANA).await;
     let mut bookings = world.booking().await;
     let mut people = world.people().await;
@@ -138,7 +135,6 @@ async fn reason_is_hidden_without_the_record_that_held_it() {
     }
 
     let world = full_hospital(keys(1)).await;
-    world.upgrade_to_newest().await;
     let mut bookings = world.booking().await;
     bookings.book(over_capacity(registered(&world, ANA).await)).await.expect("book");
     let mut dispute = request!(DisputeBookingRequest { name: "bookings/0".into() });
@@ -158,7 +154,6 @@ async fn reason_is_hidden_without_the_record_that_held_it() {
 #[tokio::test]
 async fn retry_and_reading_survive_a_key_rotation() {
     let old = full_hospital(keys(1)).await;
-    old.upgrade_to_newest().await;
     let gateway =
         async |settings| World::from_node(serve(old.nodes[0].replica.clone(), settings).await);
     let request = over_capacity(registered(&old, ANA).await);
@@ -183,7 +178,6 @@ async fn plain_reason_of_an_older_level_is_retried_and_hidden() {
     let request = over_capacity(registered(&world, ANA).await);
     world.booking().await.book(request.clone()).await.expect("book");
 
-    world.upgrade_to_newest().await;
     world.booking().await.book(request).await.expect("retry");
     assert_eq!(audited_reasons(&world).await, [longest_reason()]);
     assert!(journal_has_marker(&world));
@@ -195,7 +189,6 @@ async fn plain_reason_of_an_older_level_is_retried_and_hidden() {
 #[tokio::test]
 async fn cluster_without_keys_accepts_reasons_but_no_ciphertext() {
     let world = full_hospital(Settings::default()).await;
-    world.upgrade_to_newest().await;
     world.booking().await.book(over_capacity(Bytes::new())).await.expect("book");
     assert_eq!(booking_reasons(&world).await[0], longest_reason());
 
@@ -208,7 +201,6 @@ async fn cluster_without_keys_accepts_reasons_but_no_ciphertext() {
 #[tokio::test]
 async fn judicial_order_is_stored_encrypted() {
     let world = full_hospital(keys(1)).await;
-    world.upgrade_to_newest().await;
     let ana = api::convert::request::parse_person_id("person", &registered(&world, ANA).await)
         .expect("a valid ID")
         .expect("an ID");
@@ -236,13 +228,4 @@ async fn judicial_order_is_stored_encrypted() {
     let view = world.nodes[0].replica.view();
     let stored = view.orders_of(ana).next().expect("the order");
     assert!(!format!("{stored:?}").contains(MARKER));
-}
-
-#[test]
-fn encrypted_text_requires_its_feature_level() {
-    let commitment = CommitmentId(0);
-    let reason = Text::encrypted("AAAA").expect("it fits");
-    let dispute = Operation::Dispute(Dispute { commitment, reason: reason.clone() });
-    let correction = Operation::Correct(Correct { commitment, ended: None, reason });
-    assert_eq!([dispute.level(), correction.level()], [Feature::EncryptedText.level(); 2]);
 }

@@ -9,7 +9,7 @@ mod series;
 use crate::world::{World, book, hospital, reason, request_id};
 use api::v1;
 use calendar::Zone;
-use calendar::schedule::expand_schedule;
+use calendar::schedule::SlotLayout;
 use gateway::Settings;
 use ledger::model::Moment;
 use ledger::operations::PutSchedule;
@@ -30,7 +30,6 @@ async fn put_clinic(world: &World, zone: &str) {
 pub async fn clinic(zone: &str, horizon_days: u32) -> (World, v1::PublishScheduleRequest) {
     crate::world::clock::use_fixed_start();
     let world = World::with_settings(1, Settings::default()).await;
-    world.upgrade_to_newest().await;
     put_clinic(&world, zone).await;
     let today = Zone::MEXICO_CITY.to_local(world.nodes[0].replica.view().moment()).date;
     let shift = v1::Shift {
@@ -211,7 +210,7 @@ async fn leader_releases_slots_for_days_that_are_due() {
     late.schedule.shifts[0].last.0 += 20;
     let calendar = Zone::MEXICO_CITY.into();
     let last = timetable_before.horizon.until;
-    let (_, shapes) = expand_schedule(&late.schedule, calendar, view.moment(), last)
+    let SlotLayout { shapes, .. } = SlotLayout::new(&late.schedule, calendar, view.moment(), last)
         .expect("lay out the schedule");
     let open: usize = shapes.iter().map(|shape| shape.slot_count() as usize).sum();
     late.schedule.horizon_days += 20;

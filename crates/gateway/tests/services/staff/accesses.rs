@@ -38,7 +38,6 @@ async fn access_summary(
 #[tokio::test]
 async fn summary_counts_what_each_filter_selects() {
     let scenario = scenario().await;
-    scenario.world.upgrade_to_newest().await;
     make_rejected_bookings(&scenario, 3).await;
     let person = scenario.by_person_id();
     let institution_code = "IMS".to_owned();
@@ -83,7 +82,6 @@ async fn summary_counts_what_each_filter_selects() {
 #[tokio::test]
 async fn pages_list_each_access_once_and_exports_are_journalled() {
     let scenario = scenario().await;
-    scenario.world.upgrade_to_newest().await;
     make_rejected_bookings(&scenario, 5).await;
     let mut client = Client::new(scenario.world.channel(0).await);
     let of = |viewer| Some(AccessFilter { viewer, ..Default::default() });
@@ -137,7 +135,6 @@ async fn review(client: &mut Client, name: &str, note: &str, reopen: bool) -> Re
 #[tokio::test]
 async fn finding_stays_reviewed_until_reopened_or_its_count_grows() {
     let scenario = scenario().await;
-    scenario.world.upgrade_to_newest().await;
     let client = &mut Client::new(scenario.world.channel(0).await);
     make_rejected_bookings(&scenario, 9).await;
     assert_eq!(newest_finding(client).await, None);

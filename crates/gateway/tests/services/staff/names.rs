@@ -3,7 +3,7 @@
 use super::staff;
 use crate::callers::{AuthenticatedNode, Connection, HOSPITAL};
 use crate::tokens::{citizen, settings_trusting, token_claims};
-use crate::world::{World, reason, request_id};
+use crate::world::{World, request_id};
 use api::v1;
 use api::v1::access_service_client::AccessServiceClient;
 use api::v1::audit_service_client::AuditServiceClient;
@@ -118,7 +118,7 @@ async fn citizen_reads_practitioners_and_the_staff_in_their_log() {
 }
 
 #[tokio::test]
-async fn name_claim_is_stored_from_level_9_and_never_replaces_a_name() {
+async fn name_claim_is_stored_and_never_replaces_a_name() {
     let issuer = BuiltInIssuer::generate("three").expect("a valid cluster name");
     let world = World::with_settings(1, settings_trusting(&issuer)).await;
     let claims = token_claims(1, Role::Desk);
@@ -131,13 +131,6 @@ async fn name_claim_is_stored_from_level_9_and_never_replaces_a_name() {
         let caller = AccessServiceClient::new(channel.clone()).get_caller(request).await;
         caller.expect("get the caller").into_inner().display_name
     };
-    assert_eq!(sign_in("Eva Prueba").await, "Eva Prueba");
-    let author = Some(api::convert::request::author_message(claims.author));
-    let early = v1::PutDisplayNameRequest { author, ..request("staff/desk:1", "Eva", "") };
-    let early = StaffServiceClient::new(channel.clone()).put_display_name(early).await;
-    assert_eq!(reason(&early.expect_err("the level is too low")), "UPGRADE_UNFINISHED");
-
-    world.upgrade_to_newest().await;
     let stored = async {
         let member = StaffMember::Login { author: claims.author };
         while world.nodes[0].replica.view().display_name(member).is_none() {

@@ -81,7 +81,6 @@ async fn waiting_patients_are_suppressed_until_there_are_five() {
 #[tokio::test]
 async fn pathway_and_specialty_are_named_only_from_five_patients() {
     let (world, mut referrals) = crate::referrals::set_up().await;
-    world.upgrade_to_newest().await;
     put_table(&world, input::policy::example_pathways()).await.expect("put the policy");
     let mut reports = ReportServiceClient::new(world.channel(0).await);
 

@@ -95,7 +95,6 @@ async fn list(
 async fn both_sides_get_the_same_lines_at_once_and_a_third_gets_none() {
     clock::use_fixed_start();
     let world = World::with_settings(3, keys(1)).await;
-    world.upgrade_to_newest().await;
     let bookings = provide_stays(&world).await;
 
     let lines = list(&world, 1, lines_of("IMB", "IMS")).await;
@@ -120,21 +119,6 @@ async fn both_sides_get_the_same_lines_at_once_and_a_third_gets_none() {
     let january = v1::GetStatementRequest { month: "2027-01".into(), ..totals_of("IMB") };
     let january = reports.get_statement(january).await.expect("read").into_inner();
     assert!(january.totals.is_empty() && january.month.is_some_and(|it| !it.provisional));
-}
-
-#[tokio::test]
-async fn care_below_the_feature_level_leaves_the_month_incomplete() {
-    clock::use_fixed_start();
-    let world = World::with_settings(1, keys(1)).await;
-    provide_stays(&world).await;
-    let mut reports = ReportServiceClient::new(world.channel(0).await);
-
-    let before = reports.get_statement(totals_of("IMB")).await.expect("read").into_inner();
-    world.upgrade_to_newest().await;
-    let after = reports.get_statement(totals_of("IMB")).await.expect("read").into_inner();
-    for statement in [before, after] {
-        assert_eq!(statement.month.expect("the month").incomplete_dates.len(), 9);
-    }
 }
 
 #[tokio::test]

@@ -27,7 +27,6 @@ impl Operator {
     pub async fn start() -> Self {
         crate::world::clock::use_fixed_start();
         let scenario = scenario().await;
-        scenario.world.upgrade_to_newest().await;
         let changes = ChangeServiceClient::new(scenario.world.channel(0).await);
         let now = scenario.world.nodes[0].replica.view().moment();
         Self { scenario, changes, today: Zone::MEXICO_CITY.to_local(now).date, feed_sequence: 0 }

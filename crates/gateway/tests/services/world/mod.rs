@@ -12,8 +12,9 @@ use api::v1::people_service_client::PeopleServiceClient;
 use api::v1::policy_service_client::PolicyServiceClient;
 use bytes::Bytes;
 use gateway::{Gateway, Settings};
-use ledger::model::{BedArea, BedType, ServiceKind, Specialty};
-use ledger::operations::{PutFacility, PutService};
+use ledger::model::{BedArea, BedType, FeatureLevel, ServiceKind, Specialty};
+use ledger::operations::{PutFacility, PutService, RaiseLevel};
+use ledger::{Command, Operation};
 use replica::history::MemoryStorage;
 use replica::{
     ClusterIdentity, Dependencies, ElectionTiming, Instant, Member, Network, NodeId, PeerCall,
@@ -79,9 +80,17 @@ impl World {
 
     /// Like `new`, with the given gateway settings.
     pub async fn with_settings(nodes: u64, settings: Settings) -> Self {
+        Self::at_level(FeatureLevel::NEWEST, nodes, settings).await
+    }
+
+    /// Starts one node in a cluster that has not raised its level since the last release.
+    pub async fn before_upgrade(settings: Settings) -> Self {
+        Self::at_level(FeatureLevel::OLDEST_SERVED, 1, settings).await
+    }
+
+    async fn at_level(level: FeatureLevel, nodes: u64, settings: Settings) -> Self {
         let world = Self::uninitialized(nodes, settings).await;
-        let members = (1..=nodes).map(member).collect();
-        world.nodes[0].replica.initialize(members).await.expect("bootstrap the cluster");
+        initialize(&world.nodes[0].replica, nodes, level).await;
         world.put_institution("IMB").await;
         // Wait until every node is ready. That requires a quorum to confirm the leader, which takes
         // a few heartbeats.
@@ -222,6 +231,14 @@ impl World {
         }
         (&mut node.served).await.expect("serving does not panic");
     }
+}
+
+/// Bootstraps a cluster of nodes 1 to `nodes` at this level.
+pub async fn initialize(replica: &Replica, nodes: u64, to: FeatureLevel) {
+    replica.initialize((1..=nodes).map(member).collect()).await.expect("bootstrap the cluster");
+    let raise = Command::without_request_id(Operation::RaiseLevel(RaiseLevel { to }));
+    let deadline = Instant::now() + Duration::from_secs(20);
+    replica.propose(vec![raise], deadline).await.expect("raise the feature level");
 }
 
 pub fn member(id: u64) -> Member {

@@ -34,9 +34,7 @@ pub fn to_workbook(language: Language) -> io::Result<Vec<u8>> {
 /// # Errors
 /// Fails if a record cannot be encoded.
 pub fn to_csv(language: Language) -> io::Result<Vec<u8>> {
-    let mut columns = columns(language);
-    // Scripts append rows with the 16 released columns, which a longer header would invalidate.
-    columns.retain(|column| column.heading != t!(language, "diversion-template-heading"));
+    let columns = columns(language);
     let mut writer = csv::Writer::from_writer("\u{feff}".as_bytes().to_vec());
     writer.write_record(columns.iter().map(|column| column.heading))?;
     for row in 0..SAMPLE_ROWS {

@@ -19,6 +19,9 @@ impl TableLimit {
 impl FeatureLevel {
     /// The level of the first release, at which every cluster starts.
     pub const FIRST: Self = Self(1);
+    /// The lowest level at which a node serves clients: that of the last release. Lower levels
+    /// exist only to replay stored logs, so no code outside the ledger asks about their features.
+    pub const OLDEST_SERVED: Self = Self(12);
     /// The highest level that this build supports. All features added between two releases share
     /// one level.
     pub const NEWEST: Self = Self(13);

@@ -50,10 +50,10 @@ pub(crate) struct GossipMessage {
     /// Whether the sender should not lead, because of its disk, its clock or its network.
     #[prost(bool, tag = "4")]
     pub unfit: bool,
-    /// The highest feature level that the sender supports. The first release leaves it unset.
+    /// The highest feature level that the sender supports.
     #[prost(uint32, tag = "5")]
     pub level: u32,
-    /// The sender's progress and start time. The first release leaves it unset.
+    /// The sender's progress and start time.
     #[prost(message, optional, tag = "6")]
     pub run: Option<ProcessRunMessage>,
     /// The index of the last log entry that the receiver is known to have held before it last
@@ -83,8 +83,7 @@ pub(crate) struct GossipMessage {
     /// The nodes to which the sender's last gossip call failed.
     #[prost(uint64, repeated, tag = "22")]
     pub cannot_call: Vec<u64>,
-    /// Whether the sender is a preferred leader and is ready to lead. Releases up to 1.0.0 neither
-    /// set nor read it.
+    /// Whether the sender is a preferred leader and is ready to lead.
     #[prost(bool, tag = "23")]
     pub asks_to_lead: bool,
 }

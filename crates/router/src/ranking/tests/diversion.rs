@@ -7,20 +7,13 @@ use ledger::Operation;
 use ledger::model::SuspensionReason::{Equipment, Saturation};
 use ledger::model::{
     Capability, CapabilityHours, CapabilitySet, DeclaredCapability, FacilityCapabilities,
-    FeatureLevel, PresenceReport, PresenceSignal, ServiceId, SuspensionReason, SuspensionTarget,
-    Triage,
+    PresenceReport, PresenceSignal, ServiceId, SuspensionReason, SuspensionTarget, Triage,
 };
-use ledger::operations::{PutFacility, RaiseLevel, RecordPresence, Suspend};
+use ledger::operations::{PutFacility, RecordPresence, Suspend};
 use proptest::prelude::*;
 use std::sync::Arc;
 
 const CT: SuspensionTarget = SuspensionTarget::Capability(Capability::CT);
-
-pub fn upgraded_world() -> World {
-    let mut world = World::new();
-    world.apply_ok(Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }));
-    world
-}
 
 fn declare_ct(world: &mut World, ward: ServiceId, is_absent: bool, hours: Vec<CapabilityHours>) {
     let facility = world.ledger.facility(world.ledger.service(ward).unwrap().facility).unwrap();
@@ -54,7 +47,7 @@ fn best(world: &World, query: &Query) -> Option<ServiceId> {
 
 #[test]
 fn saturation_gives_way_but_a_failure_does_not() {
-    let mut world = upgraded_world();
+    let mut world = World::new();
     let [near, next, distant] = [1, 10, 600].map(|kilometres| world.add_ward(kilometres, 5));
     for (ward, reason, expected) in [
         (near, Saturation, Some(next)),
@@ -72,7 +65,7 @@ fn saturation_gives_way_but_a_failure_does_not() {
 
 #[test]
 fn emergency_prefers_an_online_hospital_unless_it_is_far() {
-    let mut world = upgraded_world();
+    let mut world = World::new();
     let [near, next, distant] = [1, 5, 200].map(|kilometres| world.add_ward(kilometres, 5));
     let mut query = bed_query();
     query.requester.triage = Some(Triage::Red);
@@ -99,7 +92,7 @@ fn emergency_prefers_an_online_hospital_unless_it_is_far() {
 
 #[test]
 fn unknown_capability_is_a_last_resort() {
-    let mut world = upgraded_world();
+    let mut world = World::new();
     let [lacking, unknown, equipped] = [1, 5, 20].map(|kilometres| world.add_ward(kilometres, 5));
     declare_ct(&mut world, lacking, true, Vec::new());
     declare_ct(&mut world, equipped, false, Vec::new());
@@ -112,7 +105,7 @@ fn unknown_capability_is_a_last_resort() {
 
 #[test]
 fn hours_apply_to_the_time_of_arrival() {
-    let mut world = upgraded_world();
+    let mut world = World::new();
     let wards = [1, 200].map(|kilometres| world.add_ward(kilometres, 5));
     let start_minute = u16::try_from(world.now.seconds() / 60 % 1_440).unwrap();
     let end_minute = (start_minute + 60) % 1_440;
@@ -130,7 +123,7 @@ proptest! {
         wards in proptest::collection::vec((0_i32..900, 0_u32..4, 0_u8..3, 0_usize..8), 1..30),
         limit in 1_usize..6,
     ) {
-        let mut world = upgraded_world();
+        let mut world = World::new();
         let mut unable = Vec::new();
         for (kilometres, free, declaration, kind) in wards {
             let ward = world.add_ward(kilometres, free);

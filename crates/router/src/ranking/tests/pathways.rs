@@ -1,6 +1,6 @@
 //! Emergency pathways through the router and the ledger.
 
-use super::diversion::{suspend, upgraded_world};
+use super::diversion::suspend;
 use super::oracle::exhaustive_scan;
 use super::world::{World, bed_query};
 use crate::{
@@ -34,7 +34,7 @@ const NEITHER: Declaration = [Some(false); 2];
 
 /// Returns hospitals at these distances in kilometres. Each starts one emergency per hour.
 fn world_with(hospitals: &[(i32, Declaration)]) -> World {
-    let mut world = upgraded_world();
+    let mut world = World::new();
     let queues = Some(QueueRule::new(1));
     world.policy(Routing { queues, ..Routing::standard() });
     let (version, policy) = world.ledger.policy().unwrap();

@@ -8,8 +8,8 @@ use crate::{
     Exclusion, MeasuredTravelTimes, Query, Ranking, RoadTime, ServiceIndex, find_overrides, rank,
 };
 use ledger::Operation;
-use ledger::model::{FacilityId, FeatureLevel, Position, ServiceId, ServiceKind};
-use ledger::operations::{ConfirmCapacity, PutFacility, PutService, RaiseLevel};
+use ledger::model::{FacilityId, Position, ServiceId, ServiceKind};
+use ledger::operations::{ConfirmCapacity, PutFacility, PutService};
 use std::sync::Arc;
 use synthetic::SeededRng;
 
@@ -173,7 +173,7 @@ fn road_time_applies_despite_rounding() {
 }
 
 #[test]
-fn decision_marks_measured_times_only_after_the_upgrade() {
+fn decision_marks_measured_times() {
     let times = [RoadTime::Unknown, RoadTime::Unknown, RoadTime::Seconds(3_000)];
     let ranking = rank_with(times, &query_from(CLINIC));
     let marks = |world: &World| -> Vec<Option<bool>> {
@@ -182,10 +182,7 @@ fn decision_marks_measured_times_only_after_the_upgrade() {
         let decision = build_decision(&index, &world.ledger, &query, &ranking, world.now);
         decision.rows.iter().map(|row| row.travel_measured).collect()
     };
-    let mut world = World::new();
-    assert_eq!(marks(&world), [None; 3]);
-    world.apply_ok(Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }));
-    assert_eq!(marks(&world), [None, None, Some(true)]);
+    assert_eq!(marks(&World::new()), [None, None, Some(true)]);
 }
 
 #[test]

@@ -6,10 +6,10 @@ use super::{services, slot_query};
 use crate::{Exclusion, Query, ServiceIndex, rank};
 use ledger::Operation;
 use ledger::model::{
-    AgendaShape, Booker, FacilityId, FeatureLevel, Horizon, Intake, Moment, Position, Quotas,
-    ServiceId, ServiceKind, Session, Sessions, Specialty, Timetable,
+    AgendaShape, Booker, FacilityId, Horizon, Intake, Moment, Position, Quotas, ServiceId,
+    ServiceKind, Session, Sessions, Specialty, Timetable,
 };
-use ledger::operations::{PublishAgenda, PutFacility, PutSchedule, RaiseLevel, SetIntake};
+use ledger::operations::{PublishAgenda, PutFacility, PutSchedule, SetIntake};
 use proptest::prelude::*;
 use std::sync::Arc;
 
@@ -73,7 +73,6 @@ fn farther_clinic_with_shorter_wait_wins_and_nearer_exclusions_are_counted() {
 #[test]
 fn follow_up_slot_is_no_opening_but_is_offered_to_those_who_may_book_it() {
     let mut world = World::new();
-    world.apply_ok(Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }));
     let nearest = add_clinic(&mut world, 1, 10 * DAY);
     add_clinic(&mut world, 2, 10 * DAY);
     let service = world.facility(20, ServiceKind::Outpatient(Specialty(8)), "IMB");
@@ -110,7 +109,6 @@ fn follow_up_slot_is_no_opening_but_is_offered_to_those_who_may_book_it() {
 #[test]
 fn clinic_that_requires_an_order_is_excluded_for_the_public() {
     let mut world = World::new();
-    world.apply_ok(Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }));
     let service = add_clinic(&mut world, 1, DAY);
     let open = add_clinic(&mut world, 20, DAY);
     let intake = Intake { order_required: Some(true), ..Intake::default() };

@@ -3,14 +3,15 @@
 use crate::{Query, Ranking, ServiceIndex, rank};
 use ledger::model::{
     Action, Actions, AgeGroup, AgendaShape, Author, BasisKind, BedArea, BedCount, BedType, Channel,
-    Coverage, Day, Disposition, Institution, InstitutionCode, JournalDays, Level, Link, Moment,
-    Need, NeedKind, Overcapacity, PersonId, PersonStatus, Place, Policy, PolicyVersion, Position,
-    Purposes, ReferralTimes, Role, Roles, Routing, Rule, Scope, SearchRadius, ServiceId,
-    ServiceKind, Sex, Text, Triage,
+    Coverage, Day, Disposition, FeatureLevel, Institution, InstitutionCode, JournalDays, Level,
+    Link, Moment, Need, NeedKind, Overcapacity, PersonId, PersonStatus, Place, Policy,
+    PolicyVersion, Position, Purposes, ReferralTimes, Role, Roles, Routing, Rule, Scope,
+    SearchRadius, ServiceId, ServiceKind, Sex, Text, Triage,
 };
 use ledger::operations::{
     AffiliationLine, ConfirmCapacity, FeedAffiliations, GrantConsent, Hold, HoldItem, HoldOrBook,
-    PublishAgenda, PutFacility, PutInstitution, PutPolicy, PutService, RegisterPerson, Report,
+    PublishAgenda, PutFacility, PutInstitution, PutPolicy, PutService, RaiseLevel, RegisterPerson,
+    Report,
 };
 use ledger::{Command, Ledger, Operation, Outcome};
 use std::num::{NonZeroU8, NonZeroU128};
@@ -36,6 +37,7 @@ pub struct World {
 impl World {
     pub fn new() -> Self {
         let mut world = Self { ledger: Ledger::new(1), now: START };
+        world.apply_ok(Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }));
         for code in ["IMB", "SSA"] {
             let code = InstitutionCode::parse(code).expect("valid institution code");
             let institution = Institution::with_name(Text::new("institution").expect("short"));

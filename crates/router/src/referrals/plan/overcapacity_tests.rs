@@ -2,11 +2,11 @@
 
 use crate::ranking::tests::world::{World, bed, need};
 use ledger::model::{
-    AgeGroup, CommitmentId, FacilityId, FeatureLevel, PersonId, Place, ReferralId, Role, Routing,
-    ServiceId, Stage, Triage,
+    AgeGroup, CommitmentId, FacilityId, PersonId, Place, ReferralId, Role, Routing, ServiceId,
+    Stage, Triage,
 };
 use ledger::operations::{
-    Arrive, Cancel, Hold, HoldOrBook, InitialOffering, MergeFacility, RaiseLevel, RequestReferral,
+    Arrive, Cancel, Hold, HoldOrBook, InitialOffering, MergeFacility, RequestReferral,
 };
 use ledger::{Operation, Outcome};
 
@@ -187,7 +187,6 @@ fn new_overcapacity_policy_applies_to_waiting_referrals() {
 fn emergency_from_a_merged_origin_leaves_the_survivor() {
     let mut world = World::new();
     world.set_overcapacity_policy(3_600);
-    world.apply_ok(Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }));
     let wards = [0, 1, 15].map(|kilometres| world.add_ward(kilometres, 2));
     let [duplicate, into, _] =
         wards.map(|ward| world.ledger.service(ward).expect("the service exists").facility);
@@ -200,7 +199,6 @@ fn emergency_from_a_merged_origin_leaves_the_survivor() {
 fn inpatient_without_an_origin_leaves_their_facility() {
     let mut world = World::new();
     world.set_overcapacity_policy(3_600);
-    world.apply_ok(Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }));
     let own = world.add_ward(0, 5);
     let other = world.add_ward(15, 5);
     let person = Some(world.person());

@@ -6,12 +6,12 @@ use crate::{
     recompute_costs,
 };
 use ledger::model::{
-    AgeGroup, Author, Channel, ConsentRequestId, DeclineReason, FacilityId, Feature, PersonId,
-    Place, ReferralId, ReferralTimes, Role, Routing, ServiceKind, Stage, Triage,
+    AgeGroup, Author, Channel, ConsentRequestId, DeclineReason, FacilityId, PersonId, Place,
+    ReferralId, ReferralTimes, Role, Routing, ServiceKind, Stage, Triage,
 };
 use ledger::operations::{
     AnswerConsentRequest, AnswerOffer, ConfirmCapacity, ConsentAnswer, InitialOffering, MakeOffers,
-    OfferMode, OfferReply, Offering, RaiseLevel, RequestReferral, TriageReferral,
+    OfferMode, OfferReply, Offering, RequestReferral, TriageReferral,
 };
 use ledger::{Command, Operation, Outcome};
 use std::sync::Arc;
@@ -132,7 +132,6 @@ fn offer_mode_depends_on_triage_level() {
 #[test]
 fn bed_with_higher_priority_invitation_is_not_offered() {
     let mut world = World::new();
-    world.apply_ok(Operation::RaiseLevel(RaiseLevel { to: Feature::PlaceProtection.level() }));
     world.add_ward(1, 1);
     let before = world.refer(Triage::Yellow);
     let after = world.refer(Triage::Green);

@@ -8,16 +8,16 @@ use crate::{
 };
 use ledger::model::TreatmentTier::Stabilisation;
 use ledger::model::{
-    Author, CallerContext, FacilityId, FeatureLevel, IncidentProfile, JustificationReason,
-    PersonId, QueueClass, QueueRule, ReferralId, Role, Routing, ServiceId, ServiceKind, Stage,
-    SuspensionReason, SuspensionTarget, Text, Triage,
+    Author, CallerContext, FacilityId, IncidentProfile, JustificationReason, PersonId, QueueClass,
+    QueueRule, ReferralId, Role, Routing, ServiceId, ServiceKind, Stage, SuspensionReason,
+    SuspensionTarget, Text, Triage,
 };
 use ledger::operations::{
     AddIncidentPatients, AdvanceReferral, Arrive, CloseReferral, ConfirmCapacity, EarlyCloseReason,
     IncidentPatient, IncidentTarget, InitialOffering, Progress, PutFacility, PutService,
-    RaiseLevel, RequestReferral, SetEmergencyRate, Suspend,
+    RequestReferral, SetEmergencyRate, Suspend,
 };
-use ledger::{Command, Operation, Outcome, Rejection, View};
+use ledger::{Command, Operation, Outcome, View};
 use proptest::prelude::*;
 use std::ops::RangeInclusive;
 use std::time::Duration;
@@ -27,7 +27,6 @@ const DESK: Author = Author { principal: 1, role: Role::Desk };
 /// Returns hospitals 1 km apart, each with ten free beds. Hospital `n` has service `n`.
 fn hospitals(count: i32, default_rate: u8) -> World {
     let mut world = World::new();
-    world.apply_ok(Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }));
     let queues = Some(QueueRule::new(default_rate));
     world.policy(Routing { queues, ..Routing::standard() });
     for kilometres in 1..=count {
@@ -162,15 +161,6 @@ fn stated_rate_replaces_the_default_until_it_is_removed() {
         assert_eq!(best_wait(&world), seconds);
     }
     assert_eq!(world.rank(&bed_query()).candidates[0].cost.wait, 0, "only emergencies wait");
-}
-
-#[test]
-fn rate_needs_level_ten() {
-    let mut world = World::new();
-    world.add_ward(1, 1);
-    world.apply_ok(Operation::RaiseLevel(RaiseLevel { to: FeatureLevel(9) }));
-    let expected = Rejection::UpgradeUnfinished { level: FeatureLevel(10) };
-    assert_eq!(world.apply_as(Role::Facility, set_rate(0, 4)), Outcome::Rejected(expected));
 }
 
 #[test]

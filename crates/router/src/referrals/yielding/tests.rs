@@ -8,13 +8,13 @@ use crate::{
 use ledger::Operation;
 use ledger::model::Triage::{Green, Red, Yellow};
 use ledger::model::{
-    AgeGroup, Author, BedArea, BedType, CallerContext, FacilityId, FeatureLevel, IncidentProfile,
+    AgeGroup, Author, BedArea, BedType, CallerContext, FacilityId, IncidentProfile,
     JustificationReason, Need, NeedKind, Pathway, PersonId, Position, QueueClass, QueueRule,
     ReferralId, Role, Routing, ServiceId, ServiceKind, Text, Triage,
 };
 use ledger::operations::{
     AddIncidentPatients, ConfirmCapacity, IncidentPatient, IncidentTarget, InitialOffering,
-    RaiseLevel, TriageReferral,
+    TriageReferral,
 };
 use std::time::Duration;
 
@@ -24,7 +24,6 @@ const AREA: BedArea = BedArea::Emergency;
 /// Returns emergency departments, given the kilometres to each and its free beds.
 pub fn departments(wards: &[(i32, u32)]) -> World {
     let mut world = World::new();
-    world.apply_ok(Operation::RaiseLevel(RaiseLevel { to: FeatureLevel::NEWEST }));
     world.policy(Routing::standard());
     for &(kilometres, free) in wards {
         let kind = ServiceKind::Bed(BedType { area: AREA, censable: false, ..WARD });

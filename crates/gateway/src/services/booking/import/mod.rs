@@ -18,7 +18,7 @@ use crate::blocking::run_blocking;
 use crate::errors::ApiError;
 use crate::index_wait::require_index;
 use crate::limits::{IMPORT_ATTEMPTS_MAX, IMPORT_BATCH_ROWS};
-use crate::services::details::patients::check_supported;
+use crate::services::details::check_enabled;
 use crate::state::GatewayState;
 use api::convert::request;
 use api::limits::IMPORTED_APPOINTMENTS_MAX;
@@ -90,7 +90,7 @@ impl Import {
         let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
         let facility = names::facility(&view, "parent", &input.parent)?;
         let call = authorize(gateway, &call.with_author(input.author.as_ref())?, &view, facility)?;
-        check_supported(&view)?;
+        check_enabled(&view)?;
 
         let record = view.facility(facility).ok_or(Rejection::UnknownFacility)?;
         let zone = Zone::parse(&record.profile.zone)

@@ -12,8 +12,7 @@ use api::v1::RowVerdict;
 use api::{names, v1};
 use i18n::t;
 use ledger::model::{
-    Channel, Commitment, CommitmentId, Feature, Moment, PersonId, Place, Revision, VisitFlags,
-    VisitOptions,
+    Channel, Commitment, CommitmentId, Moment, PersonId, Place, Revision, VisitFlags, VisitOptions,
 };
 use ledger::operations::{GrantConsent, Hold, HoldItem, HoldOrBook, RegisterOwnPatient};
 use ledger::{Command, Done, Ledger, Operation, Outcome, Rejection, View};
@@ -180,7 +179,7 @@ impl Planner<'_> {
         });
         // A preview records no statement, so it must not meet the patient's other records.
         let mut booked = person;
-        if row.is_stranger && input.preview && self.ledger.level().supports(Feature::OwnPatients) {
+        if row.is_stranger && input.preview {
             booked = PersonId(NonZeroU128::MIN.saturating_add(!person.key()));
             operations = self.stand_in(booked).into_iter().collect();
         }

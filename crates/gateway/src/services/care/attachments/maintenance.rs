@@ -33,7 +33,7 @@ async fn rewrap_keys(gateway: &GatewayState) {
     let mut cursor = 0;
     loop {
         sleep(REWRAP_PAUSE).await;
-        if gateway.replica.is_leader()
+        if gateway.replica.runs_workers()
             && let Some(keys) = gateway.settings.identity_keys.get()
             && keys.versions().len() > 1
         {
@@ -64,7 +64,7 @@ async fn sweep_uploads(gateway: &GatewayState, store: &Arc<DocumentStore>) {
     loop {
         sleep(UPLOAD_SWEEP_INTERVAL).await;
         let deadline = Instant::now() + gateway.settings.deadline_default;
-        if gateway.replica.is_leader()
+        if gateway.replica.runs_workers()
             && let Ok(view) = gateway.replica.read(Consistency::Linearizable, deadline).await
         {
             report(gateway, store.run(move |store| sweep(store, &view)).await);
@@ -102,7 +102,7 @@ async fn expire_files(gateway: &GatewayState, store: &Arc<DocumentStore>) {
         // Yesterday's time leaves operators a day to undo a jump of the clocks.
         let seconds = gateway.replica.view().moment().seconds();
         sleep(Duration::from_secs(DAY_SECONDS)).await;
-        if gateway.replica.is_leader() {
+        if gateway.replica.runs_workers() {
             report(gateway, store.run(move |store| store.delete_expired(seconds)).await);
         }
     }

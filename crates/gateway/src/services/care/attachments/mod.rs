@@ -12,12 +12,12 @@ use crate::errors::ApiError;
 use crate::state::GatewayState;
 use api::convert::care::attachment;
 use api::{FieldError, Problem, names, v1};
-use ledger::model::{Attachment, AttachmentId, AttachmentParent, FacilityId, Feature};
+use ledger::model::{Attachment, AttachmentId, AttachmentParent, FacilityId};
 use ledger::operations::{ReleaseAttachment, RemoveAttachment};
 use ledger::{Operation, Rejection, View};
 
-pub(super) fn has_store(gateway: &GatewayState, view: &View) -> bool {
-    gateway.settings.documents.is_some() && view.level().supports(Feature::Attachments)
+pub(super) const fn has_store(gateway: &GatewayState) -> bool {
+    gateway.settings.documents.is_some()
 }
 
 fn resolve_parent(view: &View, name: &str) -> Result<AttachmentParent, ApiError> {
@@ -126,7 +126,7 @@ pub(super) async fn list(
     let attachments = all.into_iter().rev().map(|(id, it)| attachment::message(&view, id, it));
     Ok(v1::GetAttachmentsResponse {
         attachments: attachments.collect(),
-        accepts_upload: has_store(gateway, &view),
+        accepts_upload: has_store(gateway),
         revision: view.revision().0,
     })
 }

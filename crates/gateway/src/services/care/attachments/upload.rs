@@ -37,7 +37,7 @@ pub(in crate::services::care) async fn start(
 ) -> Result<v1::UploadResponse, ApiError> {
     let call = &call.with_author(input.author.as_ref())?;
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
-    if !has_store(gateway, &view) {
+    if !has_store(gateway) {
         return Err(ErrorReason::DocumentStoreMissing.into());
     }
     let custodian = acting_facility(gateway, call, &view, &input.facility)?;

@@ -18,29 +18,12 @@ use api::convert::request;
 use api::limits::PATIENT_MATCHES_MAX;
 use api::v1::ErrorReason;
 use api::{FieldError, Problem, time, v1};
-use ledger::model::{Feature, IdentityChange, Moment, PersonId, Place, Status};
+use ledger::model::{IdentityChange, Moment, PersonId, Place, Status};
 use ledger::operations::MarkDifferent;
 use ledger::{Operation, Rejection, View};
 use matching::compare;
 use std::cmp::Reverse;
 use std::sync::Arc;
-
-/// Returns the view for a call of the duplicate service.
-pub(super) async fn current_view(
-    gateway: &GatewayState,
-    call: &CallContext,
-) -> Result<Arc<View>, ApiError> {
-    let view = gateway.view_for_access_check(call, None).await?;
-    check_level(&view)?;
-    Ok(view)
-}
-
-pub(super) fn check_level(view: &View) -> Result<(), Rejection> {
-    if view.level().supports(Feature::RecordRepair) {
-        return Ok(());
-    }
-    Err(Rejection::UpgradeUnfinished { level: Feature::RecordRepair.level() })
-}
 
 pub(super) fn required_person(field: &str, input: &[u8]) -> Result<PersonId, FieldError> {
     request::parse_person_id(field, input)?.ok_or_else(|| FieldError::new(field, Problem::Missing))
@@ -53,7 +36,7 @@ pub(in crate::services::details) async fn list(
 ) -> Result<v1::ListDuplicatesResponse, ApiError> {
     let call = call.with_author(input.author.as_ref())?;
     let size = page_size(input.page_size, PATIENT_MATCHES_MAX)?;
-    let view = current_view(gateway, &call).await?;
+    let view = gateway.view_for_access_check(&call, None).await?;
 
     let shared = (Arc::clone(gateway), Arc::clone(&view), call.caller);
     let all = run_blocking(move || {
@@ -165,7 +148,7 @@ pub(in crate::services::details) async fn compare_patients(
 ) -> Result<v1::PatientPair, ApiError> {
     let call = &call.with_author(input.author.as_ref())?;
     let pair = [required_person("person", &input.person)?, required_person("other", &input.other)?];
-    let view = current_view(gateway, call).await?;
+    let view = gateway.view_for_access_check(call, None).await?;
     let viewer = Viewer::new(&call.caller, None, &view, gateway.now(&view))?;
 
     let pair = own_patients(gateway, call, &viewer, pair).await?;
@@ -189,7 +172,7 @@ pub(in crate::services::details) async fn merge(
         return Err(Rejection::SamePerson.into());
     }
 
-    let view = current_view(gateway, call).await?;
+    let view = gateway.view_for_access_check(call, None).await?;
     let viewer = Viewer::new(&call.caller, None, &view, gateway.now(&view))?;
     let [mut person, mut into] = own_patients(gateway, call, &viewer, [duplicate, into]).await?;
     if person == into {
@@ -217,7 +200,7 @@ pub(in crate::services::details) async fn mark_different(
     let call = &call.with_author(input.author.as_ref())?;
     request::parse_uuid("request_id", &input.request_id)?;
     let pair = [required_person("person", &input.person)?, required_person("other", &input.other)?];
-    let view = current_view(gateway, call).await?;
+    let view = gateway.view_for_access_check(call, None).await?;
     let viewer = Viewer::new(&call.caller, None, &view, gateway.now(&view))?;
 
     let [person, other] = own_patients(gateway, call, &viewer, pair).await?;

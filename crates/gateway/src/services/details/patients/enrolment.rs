@@ -1,6 +1,5 @@
 //! Builds the operations that register a patient at a facility.
 
-use super::duplicates::check_level;
 use super::entry::{FIELDS, NewPatient};
 use crate::access::{Resource, Viewer};
 use crate::errors::ApiError;
@@ -8,9 +7,7 @@ use crate::identify::tokenize;
 use crate::services::details::contact_source::ContactSource;
 use crate::services::details::copy_encryption::encrypt_copy;
 use crate::services::details::encryption::{DetailValues, fill};
-use crate::services::details::registration::{
-    has_numbers, is_covered, is_description, stored_copy,
-};
+use crate::services::details::registration::{is_covered, is_description, stored_copy};
 use crate::services::details::sources::put_details;
 use crate::services::details::write::check_enabled;
 use crate::state::GatewayState;
@@ -18,19 +15,11 @@ use api::convert::consent_term;
 use api::{FieldError, v1};
 use identity::{TemporaryId, TemporaryKind};
 use ledger::model::{
-    Action, Channel, Evidence, FacilityId, Feature, InstitutionCode, Moment, PersonId,
-    PersonStatus, Purpose, Purposes, Scope,
+    Action, Channel, Evidence, FacilityId, InstitutionCode, Moment, PersonId, PersonStatus,
+    Purpose, Purposes, Scope,
 };
 use ledger::operations::{GrantConsent, PutRegistration, RegisterOwnPatient, RegisterPerson};
 use ledger::{HoldTarget, Operation, Rejection, Requester, View};
-
-/// Fails unless the cluster can store registrations.
-pub(in crate::services) fn check_supported(view: &View) -> Result<(), Rejection> {
-    if !view.level().supports(Feature::FacilityPatients) {
-        return Err(Rejection::UpgradeUnfinished { level: Feature::FacilityPatients.level() });
-    }
-    check_enabled(view)
-}
 
 /// A request to register a patient.
 pub(in crate::services) struct Enrolment<'a> {
@@ -77,21 +66,18 @@ pub(in crate::services) fn plan(
     enrolment: &Enrolment<'_>,
 ) -> Result<(PersonId, Vec<Operation>), ApiError> {
     let view = viewer.view;
-    check_supported(view)?;
+    check_enabled(view)?;
     viewer.decide(&Resource::Facility(enrolment.facility))?;
     let institution = viewer.institution.ok_or(Rejection::RoleMissing)?;
     let person = enrolment.person(gateway, view)?;
 
     let facility = enrolment.facility;
     let entered = &enrolment.patient.details;
-    if has_numbers(entered) {
-        check_level(view)?;
-    }
 
     let mut operations = Vec::new();
     let covered = if view.person(person).is_ok() {
         is_covered(viewer, person)
-    } else if enrolment.patient.curp.is_none() && view.level().supports(Feature::OwnPatients) {
+    } else if enrolment.patient.curp.is_none() {
         operations.push(Operation::RegisterOwnPatient(RegisterOwnPatient { person, facility }));
         // A CURP that is added later may show that the consent was needed.
         if let (Some(channel), None) = (enrolment.consent, enrolment.visit) {

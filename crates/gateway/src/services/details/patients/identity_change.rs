@@ -15,8 +15,7 @@ use api::v1::ErrorReason;
 use api::{FieldError, v1};
 use i18n::t;
 use ledger::model::{
-    Action, Channel, DetailField, FacilityId, Feature, IdentityChange, Moment, PersonId, Purpose,
-    Revision,
+    Action, Channel, DetailField, FacilityId, IdentityChange, Moment, PersonId, Purpose, Revision,
 };
 use ledger::operations::{
     LinkPerson, MergePatients, MergePersons, PutDetails, PutRegistration, ReplaceCurp,
@@ -221,7 +220,7 @@ fn combine_copies(
 ) -> Result<Option<Operation>, ApiError> {
     let current = stored_copy(gateway, after, survivor, facility);
     let former = stored_copy(gateway, before.view, duplicate, facility);
-    let Some(current) = current.filter(|_| after.level().supports(Feature::RecordRepair)) else {
+    let Some(current) = current else {
         return Ok(None);
     };
 

@@ -1,7 +1,7 @@
 //! The changes of identity that await a second staff member. A clinic may have only one clerk, so
 //! the desks of its institution in its state can answer them too.
 
-use super::duplicates::{current_view, required_person};
+use super::duplicates::required_person;
 use super::entry::EnteredCurp;
 use super::identity_change::{self, Request, apply_all};
 use super::register::disclose;
@@ -46,8 +46,11 @@ pub(in crate::services::details) async fn list(
 ) -> Result<v1::ListIdentityRequestsResponse, ApiError> {
     let call = &call.with_author(input.author.as_ref())?;
     // A desk's home page shows the count, and must not wait for a quorum.
-    let view =
-        if input.count_only { gateway.replica.view() } else { current_view(gateway, call).await? };
+    let view = if input.count_only {
+        gateway.replica.view()
+    } else {
+        gateway.view_for_access_check(call, None).await?
+    };
     let viewer = Viewer::new(&call.caller, None, &view, gateway.now(&view))?;
 
     let may_answer = |id: &FacilityId| viewer.decide(&Resource::IdentityRequests(*id)).is_ok();
@@ -145,7 +148,7 @@ pub(in crate::services::details) async fn answer(
     let call = &call.with_author(input.author.as_ref())?;
     request::parse_uuid("request_id", &input.request_id)?;
     let person = required_person("person", &input.person)?;
-    let view = current_view(gateway, call).await?;
+    let view = gateway.view_for_access_check(call, None).await?;
     let viewer = Viewer::new(&call.caller, None, &view, gateway.now(&view))?;
 
     let record = view.person(person).ok().filter(|(current, _)| *current == person);

@@ -1,6 +1,6 @@
 //! Lists a facility's recent merges, and undoes one.
 
-use super::duplicates::{current_view, required_person};
+use super::duplicates::required_person;
 use super::profile::{is_listed, read_history};
 use super::roster::Roster;
 use super::update::person_response;
@@ -31,7 +31,7 @@ pub(in crate::services::details) async fn list(
 ) -> Result<v1::ListMergesResponse, ApiError> {
     let call = &call.with_author(input.author.as_ref())?;
     let person = request::parse_person_id("person", &input.person)?;
-    let view = current_view(gateway, call).await?;
+    let view = gateway.view_for_access_check(call, None).await?;
     let viewer = Viewer::new(&call.caller, None, &view, gateway.now(&view))?;
 
     let mut all: Vec<_> = view.recent_merges(Roster::of(&viewer)?.facility, viewer.now).collect();
@@ -222,7 +222,7 @@ pub(in crate::services::details) async fn get(
 ) -> Result<v1::PatientMerge, ApiError> {
     let call = &call.with_author(input.author.as_ref())?;
     let duplicate = required_person("duplicate", &input.duplicate)?;
-    let view = current_view(gateway, call).await?;
+    let view = gateway.view_for_access_check(call, None).await?;
     let viewer = Viewer::new(&call.caller, None, &view, gateway.now(&view))?;
 
     let Undoable { merge, visible, .. } = Undoable::read(gateway, &viewer, duplicate).await?;
@@ -239,7 +239,7 @@ pub(in crate::services::details) async fn undo(
 ) -> Result<v1::PersonResponse, ApiError> {
     let call = &call.with_author(input.author.as_ref())?;
     let duplicate = required_person("duplicate", &input.duplicate)?;
-    let view = current_view(gateway, call).await?;
+    let view = gateway.view_for_access_check(call, None).await?;
     let viewer = Viewer::new(&call.caller, None, &view, gateway.now(&view))?;
 
     let Undoable { visible, hidden, .. } = Undoable::read(gateway, &viewer, duplicate).await?;

@@ -19,7 +19,7 @@ mod update;
 
 pub(in crate::services) use comparison::describe;
 pub(in crate::services) use directory::Directory;
-pub(in crate::services) use enrolment::{Enrolment, check_supported, has_basis, plan};
+pub(in crate::services) use enrolment::{Enrolment, has_basis, plan};
 pub(in crate::services) use entry::{NewPatient, holder_name};
 pub(super) use profile::profile;
 pub(super) use register::register;

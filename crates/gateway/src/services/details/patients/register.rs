@@ -1,8 +1,8 @@
 //! Registers a patient in one step, unless they seem to be registered already.
 
 use super::comparison::{self, describe};
-use super::duplicates::{check_level, required_person};
-use super::enrolment::{Enrolment, check_supported, plan};
+use super::duplicates::required_person;
+use super::enrolment::{Enrolment, plan};
 use super::entry::{FIELDS, NewPatient};
 use super::query::numbers;
 use super::roster::Roster;
@@ -10,6 +10,7 @@ use super::scan::Probe;
 use crate::access::Viewer;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
+use crate::services::details::write::check_enabled;
 use crate::state::GatewayState;
 use api::Order as _;
 use api::convert::{details, request};
@@ -84,7 +85,7 @@ async fn register_patient(
     gateway.migrate_tokens(call, None, patient.tokens()).await?;
 
     let view = gateway.view_for_access_check(call, None).await?;
-    check_supported(&view)?;
+    check_enabled(&view)?;
     let viewer = Viewer::new(&call.caller, None, &view, gateway.now(&view))?;
     let roster = Roster::of(&viewer)?;
     let enrolment = Enrolment {
@@ -149,8 +150,7 @@ fn different_people(
     let mut people = Vec::new();
     for id in &input.different_from {
         let person = required_person("different_from", id)?;
-        // Below feature level 12, staff are only asked again.
-        if check_level(viewer.view).is_ok() && roster.get(gateway, viewer, person).is_some() {
+        if roster.get(gateway, viewer, person).is_some() {
             people.push(viewer.view.person(person)?.0);
         }
     }

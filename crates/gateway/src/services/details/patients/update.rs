@@ -1,8 +1,8 @@
 //! Corrects or removes a patient's registration.
 
 use super::comparison::has_curp;
-use super::duplicates::{check_level, required_person};
-use super::enrolment::{check_identified, check_supported, registration};
+use super::duplicates::required_person;
+use super::enrolment::{check_identified, registration};
 use super::entry::{EnteredCurp, FIELDS, holder_name, only_fields, parse_details};
 use super::identity_change::{self, Request};
 use super::register::{apply_all, parse_consent};
@@ -15,6 +15,7 @@ use crate::services::details::encryption::{details_for_messages, fill, rewrap_op
 use crate::services::details::registration::{
     facility_copy, has_numbers, is_covered, known_patient, only_numbers, stored_copy,
 };
+use crate::services::details::write::check_enabled;
 use crate::services::details::write::put_details;
 use crate::state::GatewayState;
 use api::convert::{details, request};
@@ -117,10 +118,7 @@ async fn update_patient(
     let consent = parse_consent(input.consent)?;
 
     let view = gateway.view_for_access_check(call, None).await?;
-    check_supported(&view)?;
-    if input.replace_curp || correction.as_ref().is_some_and(|it| has_numbers(&it.details)) {
-        check_level(&view)?;
-    }
+    check_enabled(&view)?;
     let viewer = Viewer::new(&call.caller, None, &view, gateway.now(&view))?;
     let facility = Roster::of(&viewer)?.facility;
     let (person, _) = view.person(person)?;

@@ -95,7 +95,6 @@ impl Cluster {
         let authenticator = Some(Arc::new(authenticator));
         let settings = Settings { authenticator, runs_dispatcher: false, ..settings };
         let world = World::with_settings(3, settings).await;
-        world.upgrade_to_newest().await;
         for clues in [HOSPITAL, NEIGHBOUR] {
             world.hospital(clues, 4).await;
         }

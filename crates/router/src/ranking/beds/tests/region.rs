@@ -1,7 +1,6 @@
 //! Random hospitals along one road, and random patients at its start.
 
 use crate::Query;
-use crate::ranking::tests::diversion::upgraded_world;
 use crate::ranking::tests::world::{MICRODEGREES_PER_KM, World, need};
 use ledger::Operation;
 use ledger::model::AgeGroup::{Adult, Any, Paediatric};
@@ -176,7 +175,7 @@ impl Region {
     }
 
     pub fn build(&self) -> World {
-        let mut world = upgraded_world();
+        let mut world = World::new();
         world.set_overcapacity_policy(30 * 60);
         add_pathways(&mut world);
 

@@ -326,19 +326,7 @@ async fn book_walk_in(
     let legs = vec![v1::Leg { candidates }];
 
     let visit = v1::VisitOptions { walk_in: true, ..Default::default() };
-    match book(agenda, &form, legs.clone(), visit, false).await {
-        Err(error) if error.reason() == Some(ErrorReason::UpgradeUnfinished) => {}
-        grant => return Ok(show_grant(agenda, &grant?)),
-    }
-
-    // Before feature level 11, the booking and the arrival are two commands.
-    let is_full = slots.iter().all(|slot| slot.available == 0);
-    let grant = book(agenda, &form, legs, v1::VisitOptions::default(), is_full).await?;
-    if !awaits_consent(&grant) {
-        let name = grant.name.clone();
-        let request_id = context.request_id(3)?;
-        rpc!(context, Bookings.record_arrival(RecordArrivalRequest { name, request_id }))?;
-    }
+    let grant = book(agenda, &form, legs, visit, false).await?;
     Ok(show_grant(agenda, &grant))
 }
 

@@ -1,5 +1,7 @@
 //! Health, reflection, the listener and the cluster service.
 
+mod levels;
+
 use crate::world::{RETAINED_ENTRIES, World, book, reason, request_id, ward};
 use api::v1;
 use gateway::{Gateway, ServeError, Settings};
