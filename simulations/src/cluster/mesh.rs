@@ -8,7 +8,6 @@ use super::inbox::Inbox;
 use super::mutant::Mutant;
 use super::trace::Trace;
 use bytes::Bytes;
-use ledger::model::FeatureLevel;
 use rand::RngExt;
 use rand::seq::IndexedRandom;
 use rand_chacha::ChaCha8Rng;
@@ -321,14 +320,12 @@ impl Mesh {
         if let Some(forged) = self.forged_response(call) {
             return Some(Ok(forged));
         }
-        let is_older_vote = call == PeerCall::Vote && is_older_release(&replica);
         // Run the handler in the target's task group, so that its work ends with the target and not
         // with the caller. If the target stops meanwhile, no response is sent.
         let response = task_group
             .spawn(async move { replica.handle_peer_call(call, body).await })
             .await
             .ok()?;
-        let response = if is_older_vote { response.map(to_older_vote) } else { response };
         let response = response.map(|original| match self.mutant {
             Some(mutant) => mutant.tamper(call, original),
             None => original,
@@ -375,21 +372,6 @@ impl Mesh {
             self.scan_for_leaks(response, || format!("a response from {to} to {from}: {call:?}"));
         }
         response.map_err(|error| Unreachable::NotSent { reason: error.to_string() })
-    }
-}
-
-/// Returns whether the node stands for an older release.
-pub fn is_older_release(replica: &Replica) -> bool {
-    let status = replica.status();
-    let own = status.members.iter().find(|entry| entry.member.id == status.node);
-    own.is_some_and(|own| own.level != Some(FeatureLevel::NEWEST))
-}
-
-/// Removes field 4, `has_live_leader`, from a `VoteResponseMessage`. Older releases lack it.
-fn to_older_vote(response: Bytes) -> Bytes {
-    match response[..] {
-        [.., 0x20, _] => response.slice(..response.len() - 2),
-        _ => response,
     }
 }
 

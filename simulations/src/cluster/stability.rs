@@ -1,7 +1,6 @@
 //! Stability check: a follower that is cut off and returns must not cause an election.
 
 use super::checkers::{Checker, Violation};
-use super::mesh::is_older_release;
 use super::nemesis::sleep_and_supervise;
 use super::world::World;
 use rand::RngExt;
@@ -22,12 +21,10 @@ pub async fn check_stability(world: &mut World, mut rng: ChaCha8Rng) -> Option<V
     followers.retain(|id| *id != leader);
     let follower = *followers.choose(&mut rng)?;
     let before = leaders(world);
-    // An older voter does not report that it hears the leader, so the follower must ask the leader.
-    let is_mixed = world.replicas().iter().any(is_older_release);
     let both_ways = |peer: u64| [(follower, peer), (peer, follower)];
     match rng.random_range(0..3) {
         0 => world.mesh.block_calls_to(follower),
-        1 if !is_mixed => world.mesh.cut_links(both_ways(leader)),
+        1 => world.mesh.cut_links(both_ways(leader)),
         _ => world.mesh.cut_links(world.ids().into_iter().flat_map(both_ways)),
     };
     world.trace.add_line(format_args!("node {follower} is cut off from a healthy leader"));

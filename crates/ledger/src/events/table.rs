@@ -20,10 +20,7 @@ pub enum EventKind {
         2 one institution: Institution,
     },
     /// A facility was registered or its record changed.
-    2 FacilityPut {
-        /// The facility's current code.
-        1 one clues: Clues,
-    },
+    2 FacilityPut { 1 one clues: Clues },
     /// A facility was closed.
     3 FacilityClosed { 1 one clues: Clues },
     /// A duplicate facility record was merged into another facility.
@@ -48,10 +45,7 @@ pub enum EventKind {
         2 maybe text: Option<Text<PREPARATION_BYTES_MAX>>,
     },
     /// A closed facility was opened again, with its services.
-    24 FacilityReopened {
-        /// The facility's code.
-        1 one clues: Clues,
-    },
+    24 FacilityReopened { 1 one clues: Clues },
     /// A closed service was opened again.
     25 ServiceReopened { 1 one service: ServiceId },
     /// A facility published a new public key for encrypting the envelopes (patient identity data)

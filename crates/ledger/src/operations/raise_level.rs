@@ -15,7 +15,8 @@ pub struct RaiseLevel {
 }
 
 impl RaiseLevel {
-    /// Changes nothing if this level or a higher one is already enabled.
+    /// Changes nothing if this level or a higher one is already enabled. Rejections:
+    /// [`Rejection::RoleMissing`].
     ///
     /// # Panics
     /// If this binary does not support the level. The node must stop rather than apply older rules

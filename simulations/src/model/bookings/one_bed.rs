@@ -145,6 +145,20 @@ impl Model {
         (referrals, beds)
     }
 
+    fn own_holds_in_other_areas(&self, operation: &Hold, place: Place) -> Vec<CommitmentId> {
+        let resolve = |id| if self.people.contains_key(&id) { self.merge_target(id) } else { id };
+        let holds = self.commitments.iter().filter(|(_, bed)| {
+            let is_own = self.author.is_some() && self.author == bed.author
+                || self.works_at_sender(bed.extras.sender);
+            is_own
+                && bed.person.map(resolve) == operation.person.map(resolve)
+                && (bed.status, bed.extras.referral) == (Status::Held, None)
+                && bed.deadline > self.moment
+                && self.area(bed.place).is_some_and(|area| Some(area) != self.area(place))
+        });
+        holds.map(|(id, _)| *id).collect()
+    }
+
     /// Whether a request for `place` may replace a bed in the area `old`.
     fn can_replace(&self, operation: &Hold, place: Place, old: Option<BedArea>) -> bool {
         operation.terms == HoldOrBook::Book
@@ -165,6 +179,10 @@ impl Model {
         booking.retain(|id| {
             !self.can_replace(operation, place, self.area(self.commitments[id].place))
         });
+        if self.level.0 >= 13 && operation.terms != HoldOrBook::Book {
+            booking.extend(self.own_holds_in_other_areas(operation, place));
+            booking.sort_unstable();
+        }
         booking.truncate(32);
         if !booking.is_empty() {
             return Err(Rejection::HasAnother { booking });

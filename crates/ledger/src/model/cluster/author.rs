@@ -22,6 +22,9 @@ impl fmt::Display for Author {
 }
 
 impl Author {
+    /// The author of a change that needs an operator, and that the cluster makes by itself.
+    pub const CLUSTER: Self = Self { principal: 0, role: Role::Operator };
+
     /// Parses `role:principal`, such as `desk:17`. Returns `None` for any other input.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {

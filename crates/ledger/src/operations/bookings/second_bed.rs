@@ -96,7 +96,8 @@ impl Hold {
             .bookings
             .iter()
             .filter(|(_, other)| !is_emergency || other.includes_care_of(area));
-        check_no_beds(kept.map(|(id, _)| *id).collect())?;
+        let held = self.held_in_other_areas(context, area);
+        check_no_beds(kept.map(|(id, _)| *id).chain(held).collect())?;
 
         let pending = others.referrals.iter().find(|(_, referral)| {
             let is_as_urgent = referral.urgency().is_some_and(|referred| referred <= urgency);
@@ -104,6 +105,28 @@ impl Hold {
                 && !(is_emergency && referral.can_give_way_to(area))
         });
         pending.map_or(Ok(()), |&(referral, _)| Err(Rejection::ReferralPending { referral }))
+    }
+
+    /// For a hold, returns its sender's held beds in other areas. Both could be confirmed, whereas
+    /// a booking supersedes them.
+    fn held_in_other_areas(&self, context: &ApplyContext<'_>, area: BedArea) -> Vec<CommitmentId> {
+        let state = &*context.state;
+        let Some(person) = self.person else { return Vec::new() };
+        if self.terms == HoldOrBook::Book || !state.level.supports(Feature::OneBed) {
+            return Vec::new();
+        }
+
+        let is_held = |bed: &Commitment| {
+            bed.status == Status::Held
+                && bed.deadline > context.moment
+                && bed.referral().is_none()
+                && area_of(context, bed.place).is_some_and(|other| other != area)
+                && context.is_sender(bed.author, bed.sender())
+        };
+        state
+            .live_commitments_of_person(person)
+            .filter(|id| state.commitments.get(id.0).is_some_and(is_held))
+            .collect()
     }
 
     /// Ends the sender's earlier beds and urgent searches in other areas than the emergency's bed

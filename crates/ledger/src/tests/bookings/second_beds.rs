@@ -72,6 +72,26 @@ fn later_booking_stops_the_confirmation_of_a_hold() {
 }
 
 #[test]
+fn sender_holds_beds_in_two_areas_only_on_purpose() {
+    for (level, second, expected) in [
+        (13, "d1 hold OCIMB000047/ward person=1", "HasAnother"),
+        (13, "d2 hold OCIMB000047/ward person=1 office=OCIMB000023", "HasAnother"),
+        (13, "d1 hold OCIMB000047/ward person=1 another=1", "granted 1 at 0"),
+        (13, "d3 hold OCIMB000047/ward person=1", "granted 1 at 0"),
+        (13, "d1 book OCIMB000047/ward person=1", "granted 1 at 0"),
+        (12, "d1 hold OCIMB000047/ward person=1", "granted 1 at 0"),
+    ] {
+        check(&format!(
+            "0 o1 level {level} => ok {SETUP}
+            0 o1 facility OCIMB000047 ward:beds=9! => facility 4
+            0 f4 report OCIMB000047/ward #1 total=9 free=9 through=0 => ok
+            1 d1 hold OCIMB000011/icu person=1 office=OCIMB000023 => granted 0 at 0
+            2 {second} => {expected}"
+        ));
+    }
+}
+
+#[test]
 fn urgent_booking_closes_the_search_that_it_serves() {
     for (level, referral, booker, options, stays_open) in [
         (11, "from=OCIMB000023 triage=yellow", "d2", "office=OCIMB000023", false),
