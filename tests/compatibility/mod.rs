@@ -5,6 +5,8 @@
 //! the responses that the release gave for that data, and `commands.txt`. The command lines in
 //! that file are parsed in process, by `crates/cupo/src/arguments/tests/released.rs`.
 
+mod permitted;
+
 use crate::support::machine::{first_free_port, reserve_core};
 use crate::support::node::Node;
 use crate::support::program::{CommandOutput, cupo, isolated_command, root, run};
@@ -76,9 +78,8 @@ async fn assert_opens_and_accepts_writes(file: &str) {
     data.wait_until_ready().await;
     data.assert_responses_preserved().await;
 
-    // The data is readable however old it is, but changes may need a confirmed time.
-    let now = prost_types::Timestamp::from(SystemTime::now()).to_string();
-    data.run(&["cluster", "confirm-time", "--now", &now]).expect_success();
+    // Changes to old data need a confirmed time.
+    data.confirm_time().expect_success();
 
     // New data written by the current binary must be readable together with the old data.
     let add = ["person", "register", "--temporary", "newborn:CMIMS000232:Z-1", "-o", "json"];
@@ -127,6 +128,11 @@ impl ReleasedData {
         run(command)
     }
 
+    fn confirm_time(&self) -> CommandOutput {
+        let now = prost_types::Timestamp::from(SystemTime::now()).to_string();
+        self.run(&["cluster", "confirm-time", "--now", &now])
+    }
+
     /// Waits until the node serves the journal root that the release recorded at its last revision.
     async fn wait_until_ready(&mut self) {
         let end = fs::read_to_string(self.directory.join("end"))
@@ -141,6 +147,10 @@ impl ReleasedData {
             let head = self.run(&["audit", "head", "--revision", &end("revision"), "-o", "json"]);
             if field(&head, "root").is_some_and(|root| root == end("root")) {
                 return;
+            }
+            // Raising the level is a change too.
+            if head.err.contains("UPGRADE_UNFINISHED") {
+                self.confirm_time();
             }
             assert!(Instant::now() < deadline, "{head:?}\n{}", self.node.log_tail());
             tokio::time::sleep(Duration::from_millis(100)).await;
@@ -180,7 +190,7 @@ fn released_command_lines(prefix: &str) -> Vec<String> {
         .expect("commands.txt is readable");
     let lines: Vec<_> = text.lines().filter_map(|line| line.strip_prefix(prefix)).collect();
     assert!(lines.len() > 10, "{prefix:?} matches only {} lines", lines.len());
-    lines.into_iter().map(str::to_owned).collect()
+    lines.into_iter().filter(|line| !permitted::is_permitted(line)).map(str::to_owned).collect()
 }
 
 #[test]

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Records a release's interface, so that tests can check later versions against it: its commands and
-# columns, its messages, its digests, and a data set if it has a new format or feature level.
+# Replaces the recorded interface with this release's: its commands, columns and messages. Adds its
+# digests, and a data set if it has a new format or feature level.
 #   tests/compatibility/release.sh PROGRAM [format-N | level-N]
 # PROGRAM must be built from this checkout. If a timer fires while a node stops, its log passes the
 # recorded position, and the data set's test reports a wrong root. Record it again then.
@@ -15,7 +15,6 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 ./story.sh "$program" "$work"
 {
-  grep '^\$ ' commands.txt # The last test below adds the new command lines.
   sed 's/^/columns of /' "$work/columns"
   "$program" --lang en server run --help | sed -n 's/^ *\(CUPO_[A-Z_]*\)$/variable \1/p'
 } | awk '!seen[$0]++' >"$work/commands.txt"

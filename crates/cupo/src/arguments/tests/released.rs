@@ -1,8 +1,10 @@
-//! Every command, option and value that a release accepted still parses.
+//! Every command, alias, option and value of the last release still parses, unless the changelog
+//! permits the break.
 //!
 //! With `CUPO_RELEASE=1`, the current ones are added to `tests/compatibility/commands.txt`.
 
 use super::all_commands;
+use super::permitted::is_permitted;
 use crate::arguments::cli_definition;
 use api::v1::Specialty;
 use clap::{Arg, Command};
@@ -33,7 +35,7 @@ fn released_command_lines_still_parse() {
     let lines: Vec<&str> = text.lines().filter_map(|line| line.strip_prefix("$ ")).collect();
     assert!(lines.len() > 600, "only {} command lines were found", lines.len());
     let mut root = cli_definition();
-    for line in &lines {
+    for line in lines.iter().filter(|line| !is_permitted(line)) {
         assert_accepted(&mut root, line);
     }
     let globals = lines
@@ -67,10 +69,13 @@ fn current_command_lines_can_be_recorded() {
     }
 }
 
-/// Returns a line with all of a command's arguments, and a line for each further value or short
-/// option.
+/// Returns a line with all of a command's arguments, and a line for each further value, short
+/// option or alias.
 fn command_lines(path: &str, command: &Command) -> Vec<String> {
     let mut lines = vec![path.to_owned()];
+    if let Some((parent, _)) = path.rsplit_once(' ') {
+        lines.extend(command.get_all_aliases().map(|alias| format!("{parent} {alias}")));
+    }
     let mut with_positionals = path.to_owned();
     for argument in command.get_arguments().filter(|it| it.get_long() != Some("help")) {
         // No sample is the path of a cupo program on every machine.
@@ -87,6 +92,10 @@ fn command_lines(path: &str, command: &Command) -> Vec<String> {
         lines[0].push_str(&word(&values[0]));
         lines.extend(values[1..].iter().map(|value| format!("{with_positionals}{}", word(value))));
         lines.extend(argument.get_short().map(|short| format!("{path} -{short}{}", values[0])));
+        for alias in argument.get_all_aliases().into_iter().flatten() {
+            let separator = if values[0].is_empty() { "" } else { "=" };
+            lines.push(format!("{with_positionals} --{alias}{separator}{}", values[0]));
+        }
         if argument.is_positional() {
             with_positionals.push_str(&word(&values[0]));
         }
