@@ -12,6 +12,7 @@ fn check(client: &[&str]) -> CommandOutput {
 }
 
 #[tokio::test]
+#[ignore = "suite: stress"]
 async fn agent_passes_the_conformance_check() {
     let _permit = reserve_core().await;
     let folder = tempfile::tempdir().expect("a temporary directory");

@@ -200,6 +200,7 @@ async fn restore_to_before_an_erasure(scenario: &mut Scenario, person: &str) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn folder_backup_supports_full_and_point_in_time_restore() {
     let mut scenario = start_cluster_with_backups("to = 'backups'", "mkdir backups").await;
     let person = lose_every_disk_under_load(&mut scenario).await;

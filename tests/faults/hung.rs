@@ -30,6 +30,7 @@ const COMMAND_DELAY_MAX: Duration = Duration::from_secs(6);
 const QUEUED_REQUESTS: usize = 16;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn hung_node_barely_delays_clients_and_serves_no_stale_reads() {
     let mut cluster = Cluster::start_alone().await;
     let country = SyntheticCountry::create(&cluster.client(), 12, 4).await;

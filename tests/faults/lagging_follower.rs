@@ -19,6 +19,7 @@ const DELAY_MAX: Duration = Duration::from_millis(300);
 const FORM_COUNT: usize = 10;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn follower_applies_the_write_of_a_form_before_it_redirects() {
     let mut cluster = Cluster::configure().await;
     cluster.slow_down_elections(4);

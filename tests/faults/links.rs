@@ -36,6 +36,7 @@ enum Fault {
 const FAULT_KIND_COUNT: u8 = 8;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn acknowledged_writes_survive_link_faults_exactly_once() {
     let scenario = Scenario::generate(DEFAULT_FAULT_SECONDS, "cargo test -p tests links");
     let (mut cluster, proxy) = Cluster::behind_proxy(scenario.seed).await;

@@ -169,6 +169,7 @@ async fn wait_until_ready(client: &Client, terminal: &Terminal) {
 /// Two of the three machines are lost, and only the event journal of the third is readable. That
 /// journal has more bookings than the backup, but lacks the last ones that the lost nodes made.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn journal_and_backup_recover_from_loss_of_two_nodes() {
     let mut scenario = Scenario::start().await;
     scenario.book(4);

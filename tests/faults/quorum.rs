@@ -27,6 +27,7 @@ enum Failure {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn quorum_loss_rejects_writes_but_allows_stale_reads() {
     let mut cluster = Cluster::start().await;
     let country = SyntheticCountry::create(&cluster.client(), 2, 1).await;

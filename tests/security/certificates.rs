@@ -102,6 +102,7 @@ async fn wait_until<F: Future<Output = bool>>(description: &str, mut condition: 
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn certificate_changes_reject_only_revoked_callers() {
     let mut cluster = Cluster::start_without_policy().await;
     let country = SyntheticCountry::create(&cluster.client(), 12, 4).await;

@@ -83,6 +83,7 @@ fn count_visits(world: &World, [desk, ward, citizen]: &mut [User; 3]) -> Vec<(St
 }
 
 #[test]
+#[ignore = "suite: stress"]
 fn pages_read_no_more_records_in_a_larger_country() {
     let world = World::start();
     let patient = world.add_patient('B', "Mario Muestra Ejemplo");
