@@ -1,6 +1,6 @@
 //! Checks the module layout: one file convention, small folders, and no cycles.
 
-use super::tidy::{non_test_lines, sources};
+use super::tidy::{non_test_lines, root, sources};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
@@ -46,6 +46,27 @@ fn top_level_modules_form_no_cycle() {
         .filter(|(_, graph)| !graph.is_empty())
         .collect();
     assert!(cycles.is_empty(), "{cycles:#?}");
+}
+
+#[test]
+fn no_handler_of_the_gateway_uses_another() {
+    let services = root().join("crates/gateway/src/services");
+    let mut found = Vec::new();
+    for path in sources() {
+        let Ok(file) = path.strip_prefix(&services) else { continue };
+        let file = file.with_extension("");
+        let modules: Vec<_> = file.iter().filter(|name| *name != "mod").collect();
+        let Some(handler) = modules.first().and_then(|name| name.to_str()) else { continue };
+
+        let text = std::fs::read_to_string(&path).expect("a source file is UTF-8 text");
+        let code = Vec::from_iter(text.lines().take(non_test_lines(&text))).join("\n");
+        let names_other =
+            code.split("crate::services::").skip(1).any(|rest| words(rest).next() != Some(handler));
+        if names_other || code.contains(&"super::".repeat(modules.len())) {
+            found.push(path);
+        }
+    }
+    assert!(found.is_empty(), "move what these share out of `services`: {found:#?}");
 }
 
 #[test]

@@ -6,6 +6,7 @@ mod keys;
 mod logs;
 mod maintenance;
 mod members;
+mod released;
 mod reload;
 mod rolling;
 mod services;

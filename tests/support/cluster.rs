@@ -185,11 +185,11 @@ impl Cluster {
     }
 
     /// Waits until every node has opened its history index. The indexer runs at a low priority, so
-    /// on a busy machine it starts seconds after its node.
+    /// on a busy machine it starts seconds after its node. The first releases do not report it.
     async fn wait_for_history(&self) {
         let client = self.client();
         let deadline = Instant::now() + READY_TIMEOUT;
-        for (index, node) in self.nodes.iter().enumerate() {
+        for (index, node) in self.nodes.iter().enumerate().filter(|(_, it)| it.program.is_none()) {
             while !client
                 .status(index)
                 .await

@@ -85,12 +85,13 @@ impl HttpClient {
     pub fn discover<T: DeserializeOwned>(&self, issuer: &str) -> Result<T, Texts<String>> {
         let path = "/.well-known/openid-configuration";
         let text = self.get(&format!("{}{path}", issuer.trim_end_matches('/')))?;
-        let invalid = |error: serde_json::Error| t!("auth-no-valid-discovery", issuer, error);
+        let invalid =
+            |error: serde_json::Error| t!("auth-invalid-discovery-document", issuer, error);
         let Discovery { issuer: name, offered } = serde_json::from_str(&text).map_err(invalid)?;
         if name == issuer {
             Ok(offered)
         } else {
-            Err(t!("auth-reports-different-issuer", issuer, name))
+            Err(t!("auth-issuer-name-mismatch", issuer, name))
         }
     }
 
@@ -170,7 +171,7 @@ fn trusted_roots(authorities: Option<&Path>) -> Result<Vec<Certificate<'static>>
         })
         .collect();
     if certificates.is_empty() {
-        Err(t!("auth-contains-no-pem", file = file.display()))
+        Err(t!("auth-no-pem-certificate", file = file.display()))
     } else {
         Ok(certificates)
     }
@@ -188,7 +189,7 @@ pub(crate) fn read_text_file(path: &Path) -> Result<String, Texts<String>> {
     match read {
         Ok(_) if text.len() <= RESPONSE_BYTES_MAX => Ok(text),
         Ok(_) => Err(t!(
-            "auth-larger-bytes",
+            "auth-file-too-large",
             path = path.display(),
             answer_bytes_max = RESPONSE_BYTES_MAX
         )),

@@ -18,7 +18,7 @@ const PEOPLE_PER_BOOKING: u32 = 12;
 #[derive(Clone, Debug, Subcommand)]
 pub enum Bench {
     /// The main benchmarks, with a summary of ratios.
-    #[command(about = localize(t!("help-bench-main-benchmarks-summary")))]
+    #[command(about = localize(t!("help-bench-summary")))]
     All(ScaleArgs),
     /// Bookings as in production: TLS, a token, a registered person and the consent policy.
     #[command(about = localize(t!("help-bench-production")))]
@@ -42,10 +42,10 @@ pub enum Bench {
     #[command(about = localize(t!("help-bench-instructions")))]
     Instructions,
     /// One booking per call.
-    #[command(about = localize(t!("help-bench-booking-per-call-compared")))]
+    #[command(about = localize(t!("help-bench-single")))]
     Unary(UnaryArgs),
     /// Many bookings per message.
-    #[command(about = localize(t!("help-bench-many-bookings-per-message")))]
+    #[command(about = localize(t!("help-bench-bulk")))]
     Bulk(BulkArgs),
     /// Ward reports.
     #[command(about = localize(t!("help-bench-bed-reports")))]
@@ -60,35 +60,35 @@ pub enum Bench {
     #[command(about = localize(t!("help-bench-patients")))]
     Patients(PatientArgs),
     /// One search per call.
-    #[command(about = localize(t!("help-bench-search-per-call")))]
+    #[command(about = localize(t!("help-bench-search")))]
     Search(UnaryArgs),
     /// Schedules, transfers and the morning peak.
-    #[command(about = localize(t!("help-bench-appointments-publishing")))]
+    #[command(about = localize(t!("help-bench-appointments")))]
     Appointments(AppointmentArgs),
     /// One referral per call.
-    #[command(about = localize(t!("help-bench-referral-per-call-until")))]
+    #[command(about = localize(t!("help-bench-referrals")))]
     Refer(UnaryArgs),
     /// One patient verification per call.
     #[command(about = localize(t!("help-bench-verification-per-call")))]
     Verify(PeopleArgs),
     /// Bookings for registered patients, with and without the legal-basis check.
-    #[command(about = localize(t!("help-bench-bookings-without-checking")))]
+    #[command(about = localize(t!("help-bench-permission-cost")))]
     Permission(PeopleArgs),
     /// Bookings with and without TLS and authentication.
-    #[command(about = localize(t!("help-bench-bookings-without-encryption")))]
+    #[command(about = localize(t!("help-bench-security-cost")))]
     Login(UnaryArgs),
     /// Bookings while checkpoints of a large patient registry are written.
-    #[command(about = localize(t!("help-bench-bookings-without-concurrent")))]
+    #[command(about = localize(t!("help-bench-checkpoint-cost")))]
     Checkpoint(PeopleArgs),
     /// Time from killing the leader to the next booking.
-    #[command(about = localize(t!("help-bench-time-killing-leader-next")))]
+    #[command(about = localize(t!("help-bench-failover")))]
     Failover(FailoverArgs),
     /// The baseline server, which takes calls of the same size but does no work.
     #[command(about = localize(t!("help-bench-echo-server")))]
     EchoServer {
         /// The listen address.
         #[arg(long, default_value = "127.0.0.1:0", value_name = "HOST:PORT",
-            help = localize(t!("help-bench-address-listen")))]
+            help = localize(t!("help-bench-listen")))]
         listen: SocketAddr,
     },
     /// The child process of `national`, which generates a node's data.
@@ -170,7 +170,7 @@ pub struct PatientArgs {
     /// Number of patients at the facility.
     #[arg(long, default_value_t = 50_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=1_000_000),
-        help = localize(t!("help-bench-number-people")))]
+        help = localize(t!("help-bench-people")))]
     pub people: u32,
 }
 
@@ -180,11 +180,11 @@ pub struct SizeArgs {
     /// Number of facilities.
     #[arg(long, default_value_t = 3_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(32..=99_999),
-        help = localize(t!("help-bench-number-facilities")))]
+        help = localize(t!("help-bench-facilities")))]
     pub facilities: u32,
     /// Duration of each measurement.
     #[arg(long = "for", default_value = "10s", value_parser = values::parse_duration,
-        value_name = "10s", help = localize(t!("help-bench-duration-each-measurement")))]
+        value_name = "10s", help = localize(t!("help-bench-duration")))]
     pub seconds: Duration,
 }
 
@@ -195,7 +195,7 @@ pub struct ScaleArgs {
     #[command(flatten)]
     pub size: SizeArgs,
     /// Whether to cancel each booking later, so that the number of live bookings stays constant.
-    #[arg(long, help = localize(t!("help-bench-cancel-each-booking-later")))]
+    #[arg(long, help = localize(t!("help-bench-churn")))]
     pub steady: bool,
 }
 
@@ -208,7 +208,7 @@ pub struct UnaryArgs {
     /// Calls in flight.
     #[arg(long, value_delimiter = ',', default_value = "64,256", value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=65_536),
-        help = localize(t!("help-bench-calls-flight")))]
+        help = localize(t!("help-bench-concurrency")))]
     pub in_flight: Vec<u32>,
     /// A fixed number of calls per second, sent without waiting for responses (open loop). If
     /// unset, each call starts when another one ends.
@@ -226,12 +226,12 @@ pub struct AppointmentArgs {
     /// How many days ahead slots are open.
     #[arg(long, default_value_t = 30, value_name = "N",
         value_parser = clap::value_parser!(u16).range(14..=365),
-        help = localize(t!("help-bench-how-many-days-ahead")))]
+        help = localize(t!("help-bench-horizon-days")))]
     pub days: u16,
     /// Bookings per second.
     #[arg(long, default_value_t = 330, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=10_000),
-        help = localize(t!("help-bench-bookings-per-second-ten")))]
+        help = localize(t!("help-bench-mixed")))]
     pub rate: u32,
 }
 
@@ -244,12 +244,12 @@ pub struct PeopleArgs {
     /// Number of registered people.
     #[arg(long, default_value_t = 100_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=i64::from(PEOPLE_MAX)),
-        help = localize(t!("help-bench-number-people")))]
+        help = localize(t!("help-bench-people")))]
     pub people: u32,
     /// Calls in flight.
     #[arg(long, value_delimiter = ',', default_value = "64", value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=65_536),
-        help = localize(t!("help-bench-calls-flight")))]
+        help = localize(t!("help-bench-concurrency")))]
     pub in_flight: Vec<u32>,
     /// A fixed number of calls per second, sent without waiting for responses (open loop). If
     /// unset, each call starts when another one ends.
@@ -267,21 +267,21 @@ pub struct BulkArgs {
     /// Number of streams.
     #[arg(long, default_value_t = 8, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=256),
-        help = localize(t!("help-bench-number-streams")))]
+        help = localize(t!("help-bench-streams")))]
     pub streams: u32,
     /// Operations per message.
     #[arg(long, default_value_t = 64, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=8_192),
-        help = localize(t!("help-bench-operations-per-message")))]
+        help = localize(t!("help-bench-batch-size")))]
     pub per_message: u32,
     /// Messages in flight per stream.
     #[arg(long, default_value_t = 4, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=64),
-        help = localize(t!("help-bench-messages-flight-per-stream")))]
+        help = localize(t!("help-bench-stream-window")))]
     pub ahead: u32,
     /// Interval for printing the servers' disk usage. If unset, it is not printed.
     #[arg(long, value_parser = values::parse_duration, value_name = "30s",
-        help = localize(t!("help-bench-how-often-show-servers")))]
+        help = localize(t!("help-bench-disk-interval")))]
     pub disk_every: Option<Duration>,
 }
 
@@ -291,12 +291,12 @@ pub struct FailoverArgs {
     /// Number of facilities.
     #[arg(long, default_value_t = 3_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(32..=99_999),
-        help = localize(t!("help-bench-number-facilities")))]
+        help = localize(t!("help-bench-facilities")))]
     pub facilities: u32,
     /// Number of times to kill the leader.
     #[arg(long, default_value_t = 20, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=10_000),
-        help = localize(t!("help-bench-number-times-kill-leader")))]
+        help = localize(t!("help-bench-kills")))]
     pub kills: u32,
     /// Whether to pause the leader instead of killing it.
     #[arg(long, help = localize(t!("help-bench-freeze")))]
@@ -309,7 +309,7 @@ pub struct HistoryArgs {
     /// Number of facilities.
     #[arg(long, default_value_t = 3_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(32..=99_999),
-        help = localize(t!("help-bench-number-facilities")))]
+        help = localize(t!("help-bench-facilities")))]
     pub facilities: u32,
     /// Number of commands. The default is about one national day.
     #[arg(long, default_value_t = 3_500_000, value_name = "N",
@@ -373,17 +373,17 @@ pub struct CountryArgs {
     /// Number of facilities.
     #[arg(long, default_value_t = 31_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(32..=99_999),
-        help = localize(t!("help-bench-number-facilities")))]
+        help = localize(t!("help-bench-facilities")))]
     pub facilities: u32,
     /// How many days ahead slots are open.
     #[arg(long, default_value_t = 60, value_name = "N",
         value_parser = clap::value_parser!(u16).range(7..=365),
-        help = localize(t!("help-bench-how-many-days-ahead")))]
+        help = localize(t!("help-bench-horizon-days")))]
     pub days: u16,
     /// Number of registered people.
     #[arg(long, default_value_t = 120_000_000, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=150_000_000),
-        help = localize(t!("help-bench-number-people")))]
+        help = localize(t!("help-bench-people")))]
     pub people: u32,
     /// Number of live bookings.
     #[arg(long, default_value_t = 10_000_000, value_name = "N",
@@ -406,12 +406,12 @@ pub struct NationalArgs {
     pub country: CountryArgs,
     /// Duration of each measurement.
     #[arg(long = "for", default_value = "10s", value_parser = values::parse_duration,
-        value_name = "10s", help = localize(t!("help-bench-duration-each-measurement")))]
+        value_name = "10s", help = localize(t!("help-bench-duration")))]
     pub seconds: Duration,
     /// Bookings per second.
     #[arg(long, default_value_t = 330, value_name = "N",
         value_parser = clap::value_parser!(u32).range(1..=10_000),
-        help = localize(t!("help-bench-bookings-per-second-ten")))]
+        help = localize(t!("help-bench-mixed")))]
     pub rate: u32,
     /// Whether to add two more nodes afterwards, and replace one.
     #[arg(long, help = localize(t!("help-bench-replicate")))]
@@ -437,7 +437,7 @@ pub struct PagesArgs {
     pub patients: u32,
     /// Duration of each measurement.
     #[arg(long = "for", default_value = "2s", value_parser = values::parse_duration,
-        value_name = "2s", help = localize(t!("help-bench-duration-each-measurement")))]
+        value_name = "2s", help = localize(t!("help-bench-duration")))]
     pub seconds: Duration,
 }
 

@@ -145,7 +145,7 @@ impl ClientError {
     /// Returns the description of a server for which no error is known.
     #[must_use]
     pub fn no_response() -> Texts<String> {
-        t!("client-not-respond").into()
+        t!("client-no-response").into()
     }
 
     /// Returns an `UnresponsiveServer` for `address`, with this error as its last error.
@@ -183,7 +183,7 @@ impl Explain for ClientError {
             Self::BadEndpoint { address } => Explanation::new(
                 Exit::Usage,
                 "BAD_ENDPOINT",
-                t!("client-not-valid-address", address = format!("{address:?}")),
+                t!("client-invalid-address", address = format!("{address:?}")),
                 Texts::default(),
                 ENDPOINTS_HINT,
             ),
@@ -197,9 +197,9 @@ impl Explain for ClientError {
             Self::TokenOverPlaintext { address } => Explanation::new(
                 Exit::Denied,
                 "TOKEN_IN_THE_OPEN",
-                t!("client-login-token-not-sent", address),
+                t!("client-token-withheld", address),
                 t!("client-connection-not-encrypted"),
-                t!("client-use-server-machine-sign"),
+                t!("client-token-withheld-remedy"),
             ),
             Self::Unreachable { servers, request } => explain_unreachable(servers, *request),
             Self::TlsFailed { address, cause, request } => {
@@ -219,15 +219,15 @@ impl Explain for ClientError {
             Self::IncompleteResponse { what } => Explanation::new(
                 Exit::Other,
                 "INCOMPLETE_ANSWER",
-                t!("client-response-missing", what),
-                t!("client-versions-server-program"),
+                t!("client-incomplete-response", what),
+                t!("client-incompatible-versions"),
                 t!("client-compare-cupo-version-both"),
             ),
         }
     }
 }
 
-const SIGN_IN_HINT: Message = t!("client-sign-again");
+const SIGN_IN_HINT: Message = t!("client-sign-in-again");
 fn explain_file_error(FileError { file, problem }: &FileError) -> Explanation {
     let file = file.display();
     let (exit, reason) = match problem {
@@ -244,11 +244,11 @@ fn explain_file_error(FileError { file, problem }: &FileError) -> Explanation {
         reason,
         t!("client-cannot-use-file", file),
         problem.texts(),
-        t!("client-fix-problem-above"),
+        t!("client-unusable-file-remedy"),
     )
 }
 
-const ENDPOINTS_HINT: Message = t!("client-pass-cluster-host-port");
+const ENDPOINTS_HINT: Message = t!("client-no-server-remedy");
 
 fn explain_unreachable(servers: &[UnresponsiveServer], request: Uuid) -> Explanation {
     let describe = |language| {
@@ -263,7 +263,7 @@ fn explain_unreachable(servers: &[UnresponsiveServer], request: Uuid) -> Explana
         "UNREACHABLE",
         t!("client-no-server-responding"),
         Texts::from_fn(describe),
-        t!("client-contact-cluster-operators"),
+        t!("client-unreachable-remedy"),
     );
     explanation.request = Some(request);
     explanation
@@ -275,12 +275,12 @@ fn explain_tls_failure(address: &str, why: &TlsError, request: Uuid) -> Explanat
         | TlsError::PeerCertificateRejected(CertificateRejection::Expired) => {
             t!("client-renew-certificate")
         }
-        _ => t!("client-check-certificate-authority"),
+        _ => t!("client-tls-failed-remedy"),
     };
     let mut explanation = Explanation::new(
         Exit::Denied,
         "NOT_SECURED",
-        t!("client-cannot-establish-secure", address),
+        t!("client-tls-failed", address),
         why.texts(),
         hint,
     );
@@ -298,9 +298,9 @@ fn explain_read_timeout(
     let mut explanation = Explanation::new(
         Exit::NoQuorum,
         "NO_ANSWER",
-        t!("client-no-response-within", timeout = format!("{timeout:?}")),
-        t!("client-not-respond-time", address),
-        t!("client-retry-command-longer"),
+        t!("client-timed-out", timeout = format!("{timeout:?}")),
+        t!("client-read-timed-out", address),
+        t!("client-timed-out-remedy"),
     );
     if no_quorum {
         let entry = catalogue_entry(ErrorReason::NoQuorum);
@@ -319,8 +319,8 @@ fn explain_revision_ahead(revision: u64, newest: u64, request: Uuid) -> Explanat
         ..Explanation::new(
             entry.exit,
             entry.name,
-            t!("client-revision-not-exist-yet", revision),
-            t!("client-responding-servers", newest),
+            t!("client-future-revision", revision),
+            t!("client-newest-revision", newest),
             Texts::default(),
         )
     }
@@ -333,15 +333,15 @@ fn explain_change_timeout(
     request: Uuid,
 ) -> Explanation {
     let hint = if purpose == CallKind::Membership {
-        t!("client-check-progress-cupo").into()
+        t!("client-resume-remedy").into()
     } else {
-        t!("client-retry-command-request-id", request)
+        t!("client-unknown-outcome-remedy", request)
     };
     let mut explanation = Explanation::new(
         Exit::Other,
         "OUTCOME_UNKNOWN",
-        t!("client-no-response-within", timeout = format!("{timeout:?}")),
-        t!("client-not-respond-time-outcome", address),
+        t!("client-timed-out", timeout = format!("{timeout:?}")),
+        t!("client-write-timed-out", address),
         hint,
     );
     explanation.request = Some(request);

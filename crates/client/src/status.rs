@@ -39,7 +39,7 @@ pub(super) fn loaded_percent(status: &Status) -> Option<u64> {
 
 /// Returns the description of a server that timed out.
 pub(super) fn timed_out_text() -> Texts<String> {
-    t!("client-not-respond-time-2").into()
+    t!("client-response-timed-out").into()
 }
 
 /// Returns whether the deadline passed without a response.

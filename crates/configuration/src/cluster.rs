@@ -166,7 +166,7 @@ impl Cluster {
         Err(ConfigurationError::OutOfRange {
             key: "jurisdictions",
             value: format!("{:?}", self.jurisdictions),
-            range: t!("config-mx-iso-3166").into(),
+            range: t!("config-expected-jurisdictions").into(),
         })
     }
 
@@ -247,7 +247,7 @@ pub fn check_addresses(
             return Err(ConfigurationError::OutOfRange {
                 key: "members",
                 value: address.to_string(),
-                range: t!("config-address-other-nodes-reach").into(),
+                range: t!("config-expected-reachable-address").into(),
             });
         }
         let port = u32::from(address.port());

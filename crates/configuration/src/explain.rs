@@ -12,14 +12,14 @@ impl Explain for ConfigurationError {
                 "CONFIGURATION_UNREADABLE",
                 t!("config-cannot-read", file),
                 i18n::io_error(error),
-                t!("config-check-path-permissions"),
+                t!("config-cannot-read-remedy"),
             ),
             Self::InvalidSyntax { file, problem } => Explanation::new(
                 Exit::Usage,
                 "CONFIGURATION_SYNTAX",
                 t!("config-syntax-error", file),
                 problem.clone(),
-                t!("config-fix-file"),
+                t!("config-syntax-error-remedy"),
             ),
             Self::UnknownKey { key, origin, nearest } => explain_unknown_name(
                 "CONFIGURATION_KEY_UNKNOWN",
@@ -34,14 +34,14 @@ impl Explain for ConfigurationError {
             Self::WrongType { key, origin, found, expected } => Explanation::new(
                 Exit::Usage,
                 "CONFIGURATION_TYPE",
-                t!("config-not-accept", key, origin, found = **found),
+                t!("config-invalid-value", key, origin, found = **found),
                 t!("config-expected", expected = **expected),
                 FIX_VALUE_HINT,
             ),
             Self::OutOfRange { key, value, range } => Explanation::new(
                 Exit::Usage,
                 "CONFIGURATION_OUT_OF_BOUNDS",
-                t!("config-key-cannot-value", key, value),
+                t!("config-value-not-allowed", key, value),
                 t!("config-allowed-values", bound = range),
                 FIX_VALUE_HINT,
             ),
@@ -73,9 +73,9 @@ fn explain_jurisdiction(here: &str, allowed: &str) -> Explanation {
     Explanation::new(
         Exit::Denied,
         "JURISDICTION_REFUSED",
-        t!("config-node-must-not-store", here),
-        t!("config-cluster-toml-allows-only", allowed),
-        t!("config-move-node-jurisdictions"),
+        t!("config-jurisdiction-forbidden", here),
+        t!("config-allowed-jurisdictions", allowed),
+        t!("config-jurisdiction-remedy"),
     )
 }
 
@@ -83,9 +83,9 @@ fn explain_shared_address(first: u64, second: u64, address: &str) -> Explanation
     Explanation::new(
         Exit::Usage,
         "MEMBERS_SHARE_ADDRESS",
-        t!("config-nodes-both-need-address", one = first, other = second, address),
-        t!("config-each-node-listens-clients"),
-        t!("config-give-each-node-own"),
+        t!("config-address-conflict", one = first, other = second, address),
+        t!("config-address-conflict-cause"),
+        t!("config-address-conflict-remedy"),
     )
 }
 
@@ -93,9 +93,9 @@ fn explain_listen_mismatch(node: u64, listen: &str, member: &str) -> Explanation
     Explanation::new(
         Exit::Usage,
         "LISTEN_IS_NOT_MEMBER",
-        t!("config-node-listen-not", node, listen, member),
-        t!("config-other-nodes-connect"),
-        t!("config-set-listen-node-address"),
+        t!("config-listen-mismatch", node, listen, member),
+        t!("config-listen-mismatch-cause"),
+        t!("config-listen-mismatch-remedy"),
     )
 }
 
@@ -104,9 +104,9 @@ fn explain_not_loopback(address: &str, missing: &str) -> Explanation {
         Exit::Denied,
         "NOT_LOOPBACK",
         t!("config-not-loopback-address", address),
-        t!("config-not-set", missing),
+        t!("config-unprotected-listener", missing),
         t!("config-set-node-file-cluster", missing),
     )
 }
 
-const FIX_VALUE_HINT: Message = t!("config-fix-value");
+const FIX_VALUE_HINT: Message = t!("config-invalid-value-remedy");

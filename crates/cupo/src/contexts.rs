@@ -109,7 +109,7 @@ impl Contexts {
             // tokens.
             let at = error.span().map_or(0, |span| span.start.min(text.len()));
             let line = text[..at].lines().count().max(1);
-            invalid(t!("cli-line-not-valid-contexts", line))
+            invalid(t!("cli-invalid-contexts-line", line))
         })
     }
 
@@ -121,7 +121,7 @@ impl Contexts {
         update: impl FnOnce(&mut Self) -> Result<T, E>,
     ) -> Result<T, E> {
         let file = contexts_file_path()
-            .ok_or_else(|| LocalError::impossible(t!("cli-no-directory-contexts")))?;
+            .ok_or_else(|| LocalError::impossible(t!("cli-no-contexts-directory")))?;
         let unwritable = |error| LocalError::Unwritable { file: file.display().to_string(), error };
         let folder = file.parent().unwrap_or(Path::new("."));
         let lock = DirBuilder::new().recursive(true).mode(0o700).create(folder).and_then(|()| {

@@ -83,13 +83,23 @@ pub async fn wait_for_server(
     channel: &Channel,
     with_leader: bool,
 ) -> Result<GetStatusResponse, DemoError> {
+    poll_status(channel, |status| !with_leader || (status.leader_id.is_some() && status.ready))
+        .await
+}
+
+async fn wait_for_leader(channel: &Channel) -> Result<GetStatusResponse, DemoError> {
+    poll_status(channel, |status| status.leader_id.is_some()).await
+}
+
+async fn poll_status(
+    channel: &Channel,
+    is_awaited: impl Fn(&GetStatusResponse) -> bool,
+) -> Result<GetStatusResponse, DemoError> {
     let deadline = Instant::now() + READY_TIMEOUT;
     loop {
         let result = fetch_status(channel).await;
         match result {
-            Ok(status) if !with_leader || (status.leader_id.is_some() && status.ready) => {
-                return Ok(status);
-            }
+            Ok(status) if is_awaited(&status) => return Ok(status),
             _ if Instant::now() < deadline => tokio::time::sleep(STATUS_POLL_INTERVAL).await,
             Ok(_) => return Err(DemoError::NoLeader { timeout: READY_TIMEOUT }),
             Err(status) => return Err(DemoError::Unreachable(Box::new(status))),
@@ -127,33 +137,42 @@ pub async fn bootstrap_cluster(
             ..Default::default()
         });
     }
+    let mut is_new = false;
     if !initialized {
         let mut request = tonic::Request::new(InitializeRequest { members });
         request.set_timeout(READY_TIMEOUT);
-        let response = ClusterServiceClient::new(connections.channel(0)).initialize(request).await;
-        // Ignore the error if a leader appears anyway: servers restarted on existing data already
-        // form a cluster, but may not have known their leader when they were polled.
-        if let Err(error) = response
-            && wait_for_server(&connections.channel(0), true).await.is_err()
-        {
-            return Err(DemoError::Unreachable(Box::new(error)));
+        match ClusterServiceClient::new(connections.channel(0)).initialize(request).await {
+            Ok(_) => is_new = true,
+            // Servers restarted on existing data already form a cluster, but may not have known
+            // their leader when they were polled.
+            Err(_) if wait_for_leader(&connections.channel(0)).await.is_ok() => {}
+            Err(error) => return Err(DemoError::Unreachable(Box::new(error))),
         }
     }
+    if !is_new {
+        reopen(connections).await?;
+    }
     for index in 0..addresses.len() {
-        initialized |= wait_for_server(&connections.channel(index), true).await?.revision > 0;
+        wait_for_server(&connections.channel(index), true).await?;
     }
-    if initialized {
-        // A demo may be reopened months later, and has only sample data to lose.
-        let current_time = api::time::timestamp(output::tables::now());
-        let mut request = tonic::Request::new(ConfirmTimeRequest { current_time });
-        request.set_timeout(READY_TIMEOUT);
-        drop(ClusterServiceClient::new(connections.channel(0)).confirm_time(request).await);
-    }
-    // The data may be an earlier release's demo.
+    Ok(())
+}
+
+/// Brings an earlier demo's cluster to the current time and the newest feature level. It may be
+/// months old, and has only sample data to lose.
+async fn reopen(connections: &Connections) -> Result<(), DemoError> {
+    let channel = connections.channel(0);
+    wait_for_leader(&channel).await?;
+
+    let current_time = api::time::timestamp(output::tables::now());
+    let mut request = tonic::Request::new(ConfirmTimeRequest { current_time });
+    request.set_timeout(READY_TIMEOUT);
+    drop(ClusterServiceClient::new(channel.clone()).confirm_time(request).await);
+
     let mut request =
         tonic::Request::new(UpgradeRequest { validate_only: false, author: Some(OPERATOR) });
     request.set_timeout(READY_TIMEOUT);
-    drop(ClusterServiceClient::new(connections.channel(0)).upgrade(request).await);
+    drop(ClusterServiceClient::new(channel).upgrade(request).await);
     Ok(())
 }
 

@@ -253,16 +253,16 @@ impl Violation {
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
-            Self::Lost { id } => t!("demo-bookings-acknowledged-but", id),
-            Self::Moved { id } => t!("demo-bookings-different-place", id),
+            Self::Lost { id } => t!("demo-booking-lost", id),
+            Self::Moved { id } => t!("demo-booking-at-other-place", id),
             Self::Duplicated { ids } => {
-                t!("demo-request-created-several", ids = format!("{ids:?}"))
+                t!("demo-request-booked-twice", ids = format!("{ids:?}"))
             }
-            Self::CreatedDespiteRejection { id } => t!("demo-bookings-created-rejected", id),
-            Self::CancelledButLive { id } => t!("demo-bookings-cancelled-but", id),
-            Self::ReturnedTwice { id } => t!("demo-bookings-returned-two", id),
+            Self::CreatedDespiteRejection { id } => t!("demo-rejected-request-booked", id),
+            Self::CancelledButLive { id } => t!("demo-cancelled-booking-active", id),
+            Self::ReturnedTwice { id } => t!("demo-booking-granted-twice", id),
             Self::Overbooked { place, live, capacity } => {
-                t!("demo-holds-bookings-but", place, live, room = capacity)
+                t!("demo-place-overbooked", place, live, room = capacity)
             }
         }
     }

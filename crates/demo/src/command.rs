@@ -118,7 +118,7 @@ pub async fn run(demo: &Demo, language: Language, now: Moment) -> Result<Exit, D
     servers.stop().await;
     if demo.keep {
         let cluster_file = layout.cluster_file().display().to_string();
-        let texts = t!("demo-data-kept-directory", kept = cluster_file);
+        let texts = t!("demo-data-kept", kept = cluster_file);
         output::print_stderr(&texts.into_language(language));
     } else {
         layout.remove()?;
@@ -344,7 +344,7 @@ impl DemoRun<'_> {
                 && let Some(leader) = dashboard.leader
             {
                 killed = Instant::now();
-                screen.print(t!("demo-killing-leader-node-kill", leader));
+                screen.print(t!("demo-killing-leader", leader));
                 self.servers.kill(leader).await;
             }
         }
@@ -402,7 +402,7 @@ impl DemoRun<'_> {
         let kills = u64::from(starts).saturating_sub(u64::try_from(nodes).unwrap_or(0));
         let requests = outcomes.len();
         screen.print(t!(
-            "demo-requests-bookings-acknowledged",
+            "demo-check-totals",
             asked = requests,
             booked,
             unknown,

@@ -85,19 +85,19 @@ impl Explain for DemoError {
             "DEMO",
             t!("demo-cannot-continue"),
             cause,
-            t!("demo-check-node-n-log"),
+            t!("demo-check-logs"),
         )
     }
 }
 
 fn explain_directory_in_use(directory: &str, process: Option<u32>) -> Explanation {
     let cause = match process {
-        Some(process) => t!("demo-another-demo-using-pid", process),
-        None => t!("demo-servers-killed-demo-still").into(),
+        Some(process) => t!("demo-directory-in-use", process),
+        None => t!("demo-orphaned-servers").into(),
     };
     let remedy = match process {
-        Some(process) => t!("demo-stop-kill-use-another", process),
-        None => t!("demo-stop-pgrep-f-lists", directory),
+        Some(process) => t!("demo-directory-in-use-remedy", process),
+        None => t!("demo-orphaned-servers-remedy", directory),
     };
     let summary = t!("demo-directory-use", directory);
     Explanation::new(Exit::Conflict, "DIRECTORY_IN_USE", summary, cause, remedy)

@@ -132,7 +132,7 @@ fn status_line(dashboard: &Dashboard) -> Texts<String> {
     let free: u64 = dashboard.free_beds.values().sum();
     let total = dashboard.counters.booked;
     t!(
-        "demo-leader-revision-bookings",
+        "demo-status-line",
         leader = Texts::from_fn(|language| leader_text(dashboard, language)),
         revision = dashboard.revision,
         booked,
@@ -194,10 +194,10 @@ fn describe_event(event: &ServerEvent) -> Texts<String> {
     match event {
         ServerEvent::Exited { node, status } => t!("demo-node-exited", node, how = status),
         ServerEvent::Restarted { node, process } => {
-            t!("demo-node-restarted-pid", node, process)
+            t!("demo-node-restarted", node, process)
         }
         ServerEvent::StartFailed { node, message } => {
-            t!("demo-node-failed-start", node, why = message)
+            t!("demo-node-start-failed", node, why = message)
         }
     }
 }

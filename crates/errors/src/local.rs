@@ -132,20 +132,20 @@ impl LocalError {
 
     fn summary(&self) -> Texts<String> {
         match self {
-            Self::Unreadable { file, .. } => t!("cli-cannot-read", file),
-            Self::Unwritable { file, .. } => t!("cli-cannot-written", file),
-            Self::TooLong { file, bytes_max } => t!("cli-more-bytes", file, bytes_max),
-            Self::InvalidFile { file, .. } => t!("cli-not-valid", file),
+            Self::Unreadable { file, .. } => t!("cli-file-unreadable", file),
+            Self::Unwritable { file, .. } => t!("cli-file-unwritable", file),
+            Self::TooLong { file, bytes_max } => t!("cli-file-too-large", file, bytes_max),
+            Self::InvalidFile { file, .. } => t!("cli-file-invalid", file),
             Self::InvalidCredential { .. } => t!("cli-credential-not-valid").into(),
-            Self::NoCredential => t!("cli-no-credential-sign").into(),
+            Self::NoCredential => t!("cli-no-credential-to-sign").into(),
             Self::NoFacilityKey { facility } => t!("cli-published-no-key", facility),
-            Self::PatientMismatch { booking } => t!("cli-booking-another-person", booking),
-            Self::ImpossibleAction { .. } => t!("cli-operation-not-possible").into(),
+            Self::PatientMismatch { booking } => t!("cli-booking-of-other-person", booking),
+            Self::ImpossibleAction { .. } => t!("cli-operation-impossible").into(),
             Self::NotAnOperator => t!("cli-policy-needs-operator").into(),
             Self::NoContext { name, .. } => t!("cli-no-context", name),
             Self::NoIdentityProvider => t!("cli-no-identity-provider").into(),
-            Self::NotSignedIn(_) => t!("cli-sign-failed").into(),
-            Self::NoRandomness(_) => t!("cli-system-random-number").into(),
+            Self::NotSignedIn(_) => t!("cli-sign-in-failed").into(),
+            Self::NoRandomness(_) => t!("cli-randomness-failed").into(),
             Self::OsrmFailed(_) => t!("roads-osrm-failed").into(),
         }
     }
@@ -180,26 +180,26 @@ impl LocalError {
         let remedy = match self {
             Self::Unreadable { .. } => t!("cli-check-file-name"),
             Self::Unwritable { error, .. } if error.kind() == io::ErrorKind::AlreadyExists => {
-                t!("cli-existing-key-not")
+                t!("cli-file-exists-remedy")
             }
             Self::Unwritable { .. } => t!("cli-check-directory"),
             Self::TooLong { .. } => {
-                t!("cli-check-right-file")
+                t!("cli-check-file-choice")
             }
             Self::InvalidFile { .. } => t!("cli-correct-file"),
             Self::InvalidCredential { .. } => {
-                t!("cli-not-accept")
+                t!("cli-invalid-credential-remedy")
             }
             Self::NoCredential => {
-                t!("cli-issue-first")
+                t!("cli-issue-credential-first")
             }
-            Self::NoFacilityKey { .. } => t!("cli-ask-facility-publish-cupo"),
+            Self::NoFacilityKey { .. } => t!("cli-missing-envelope-key-remedy"),
             Self::PatientMismatch { .. } => t!("cli-check-booking-number"),
-            Self::ImpossibleAction { .. } => t!("cli-correct-problem-shown"),
-            Self::NotAnOperator => t!("cli-specify-operator-author"),
-            Self::NoContext { .. } => t!("cli-use-create"),
+            Self::ImpossibleAction { .. } => t!("cli-correct-problem"),
+            Self::NotAnOperator => t!("cli-specify-operator"),
+            Self::NoContext { .. } => t!("cli-unknown-context-remedy"),
             Self::NoIdentityProvider => t!("cli-specify-provider"),
-            Self::NotSignedIn(_) => t!("cli-run-cupo-login-again"),
+            Self::NotSignedIn(_) => t!("cli-sign-in-again"),
             Self::NoRandomness(_) => t!("cli-try-again"),
             Self::OsrmFailed(_) => t!("roads-osrm-hint"),
         };

@@ -2,8 +2,8 @@
 //! fetches the resource again with its own permissions. One watch on the replica serves all
 //! subscribers, and runs only while there are any.
 
+use crate::bookings::live::live_commitments;
 use crate::limits::{BED_ALERT_INTERVAL, READINESS_INTERVAL};
-use crate::live::live_commitments;
 use crate::state::GatewayState;
 use api::convert::referral_message;
 use api::names;

@@ -3,7 +3,8 @@
 //! Start at [`Gateway`], which serves a [`Replica`](replica::Replica). A request passes
 //! `admission` and `access`, becomes a command or a read in `services` or `streams`, and yields a
 //! response or an API error, which `errors` converts to a google.rpc.Status. JSON and gRPC-Web
-//! requests are translated in `json` first.
+//! requests are translated in `json` first. The rules that several services share are in modules
+//! named for their subject, such as `bookings`, `details`, `messaging`, `needs` and `patients`.
 //!
 //! Invariants: every error has a published reason, a text in two languages and retry guidance;
 //! every wait is bounded; a slow consumer delays only itself; personal identifiers become keyed
@@ -14,48 +15,51 @@
 
 mod access;
 mod admission;
-mod background;
-mod backup_listing;
-mod backup_progress;
+mod backups;
 mod bed_monitor;
 mod blocking;
+mod bookings;
+mod care;
+mod catalogue;
 mod changes;
+mod citizens;
 mod connections;
 mod control;
+mod details;
 mod diagnostics;
 mod document_store;
-mod drain;
+mod envelopes;
 mod errors;
-mod figure_feed;
 mod free_text;
 mod identify;
-mod index_wait;
-mod integrity_scan;
+mod journal;
 mod json;
 mod key_ring;
 mod language;
 mod limits;
-mod live;
 mod message_sweeps;
+mod messaging;
 mod monitoring;
-mod node_metrics;
+mod needs;
+mod node_status;
 mod pagination;
+mod patients;
+mod people;
 mod presence;
-mod read_audit;
-mod read_journal;
+mod recovery;
+mod referrals;
+mod rehearsal;
+mod schedules;
 mod search;
 mod serve;
 mod services;
 mod settings;
-mod signatures;
 mod site;
 mod state;
 mod streams;
-mod tree_head;
 
 pub use admission::ReloadableLimiters;
-pub use backup_listing::BackupListing;
-pub use backup_progress::BackupProgress;
+pub use backups::{listing::BackupListing, progress::BackupProgress};
 pub use changes::ChangeNotifier;
 pub use connections::{Connection, ConnectionInfo, accept_connections};
 pub use control::{

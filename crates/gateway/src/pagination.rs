@@ -2,13 +2,18 @@
 //! never has to restart, and an entry that stays in the list appears exactly once despite
 //! concurrent changes.
 
+use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::limits::{PAGE_BYTES_MAX, PAGE_SIZE_DEFAULT};
-use api::Order as _;
+use crate::limits::{PAGE_BYTES_MAX, PAGE_SIZE_DEFAULT, PAGE_SIZE_MAX};
+use crate::state::GatewayState;
 use api::v1::ErrorReason;
-use api::{FieldError, Problem};
-use ledger::model::{PersonId, Revision};
+use api::{FieldError, Order as _, Problem, v1};
+use ledger::View;
+use ledger::model::{Author, PersonId, Revision};
 use prost::Message;
+use replica::Consistency;
+use replica::history::HistoryToken;
+use std::sync::Arc;
 
 /// A list's sort key, as a sequence of numbers.
 pub(crate) trait PageKey: Copy {
@@ -162,6 +167,62 @@ impl<T> Page<T> {
 /// Shortens a person's random ID for a sort key.
 pub(crate) const fn person_key(person: PersonId) -> u64 {
     (person.key() >> 64) as u64 ^ person.key() as u64
+}
+
+/// Returns the token of the page that starts at this key; empty if there is none.
+pub(crate) fn encode_page_token(view: &View, next: Option<impl PageKey>, filter: u64) -> String {
+    next.map_or_else(String::new, |key| PageToken::new(view.revision(), key, filter).text())
+}
+
+/// A page of records, and the number at which the next page starts. Each record is paired with the
+/// person whose data it discloses, if any, so that the read can be audited.
+pub(crate) type NumberedPage<T> = (Vec<(Option<PersonId>, T)>, Option<u64>);
+
+impl GatewayState {
+    /// Returns the view and start key of a page. For the first page, the view has the requested
+    /// consistency. For a later page, it is at least as new as the previous page's view.
+    pub(crate) async fn page_view_and_start<K: PageKey>(
+        &self,
+        call: &CallContext,
+        token: &str,
+        filter: u64,
+        consistency: Option<v1::Consistency>,
+    ) -> Result<(Arc<View>, K), ApiError> {
+        let Some(token) = PageToken::read(token, filter)? else {
+            return Ok((self.read(call, consistency.as_ref()).await?, K::FIRST));
+        };
+        let view = self.replica.read(Consistency::AtLeast(token.revision), call.deadline).await?;
+        Ok((view, token.key))
+    }
+
+    /// Returns a page of sequentially numbered records, after journalling which people it
+    /// discloses.
+    pub(crate) async fn numbered_page<T>(
+        &self,
+        call: &CallContext,
+        author: Author,
+        size: i32,
+        token: &str,
+        list: &str,
+        read: impl Fn(&View, u64, usize) -> NumberedPage<T>,
+    ) -> Result<(Vec<T>, String, u64), ApiError> {
+        let size = page_size(size, PAGE_SIZE_MAX)?;
+        let filter = filter_fingerprint(&list.to_owned());
+        let (view, from) = self.page_view_and_start(call, token, filter, None).await?;
+        let (page, next) = read(&view, from, size);
+        let (disclosed, page): (Vec<_>, Vec<T>) = page.into_iter().unzip();
+        self.record_people_read(call, disclosed.into_iter().flatten(), author).await?;
+        Ok((page, encode_page_token(&view, next, filter), view.revision().0))
+    }
+}
+
+/// Parses a request's page token; `None` for the first page.
+pub(crate) fn parse_page_token(text: &str) -> Result<Option<HistoryToken>, ApiError> {
+    if text.is_empty() {
+        return Ok(None);
+    }
+    let bytes = hex::decode(text).or(Err(ErrorReason::PageTokenExpired))?;
+    HistoryToken::from_bytes(&bytes).map(Some).ok_or_else(|| ErrorReason::PageTokenExpired.into())
 }
 
 #[cfg(test)]

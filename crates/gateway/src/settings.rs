@@ -1,7 +1,7 @@
 //! The gateway's settings; plain data.
 
-use crate::backup_listing::BackupListing;
-use crate::backup_progress::BackupProgress;
+use crate::backups::listing::BackupListing;
+use crate::backups::progress::BackupProgress;
 use crate::control::{Deployment, ReloadStatus};
 use crate::diagnostics::Diagnostics;
 use crate::document_store::DocumentStore;

@@ -22,8 +22,8 @@ const DYNAMIC_ARGUMENT_PREFIXES: [&str; 7] = [
 /// their variables may differ between languages.
 const IDS_QUOTING_LIBRARY_ERRORS: [&str; 6] = [
     "cli-json-invalid",
-    "identity-facility-key-file-not",
-    "import-workbook-cannot-opened",
+    "identity-facility-key-clues-invalid",
+    "import-workbook-unreadable",
     "problem-export-events",
     "problem-export-text",
     "problem-findings-line",

@@ -120,7 +120,7 @@ fn holiday_source<'a>(row: &'a Row<'_>, file_name: &'a str, warnings: &mut Warni
     }
     let source = if row.title().is_empty() { file_name } else { row.title() };
     let source = &source[..source.floor_char_boundary(NAME_BYTES_MAX)];
-    warnings.add(t!("input-no-column-source", source = format!("{source:?}")));
+    warnings.add(t!("input-source-column-missing", source = format!("{source:?}")));
     source
 }
 
@@ -142,10 +142,10 @@ fn add_row_holidays(
         let holiday = parse_holiday([&date.to_string(), row.get(Column::Name), source])
             .map_err(|(index, error)| column_error(columns[index], &error))?;
         if days.iter().any(|existing| existing.date == holiday.date) {
-            return Err(column_error(Column::Date, t!("input-day-already-another-line")));
+            return Err(column_error(Column::Date, t!("input-duplicate-day")));
         }
         if days.len() == HOLIDAYS_MAX {
-            let texts = t!("input-most-days-allowed", holidays_max = HOLIDAYS_MAX);
+            let texts = t!("input-too-many-holidays", holidays_max = HOLIDAYS_MAX);
             return Err(texts);
         }
         days.push(holiday);

@@ -51,7 +51,7 @@ pub fn parse_location(text: &str) -> Result<Location, ValueError> {
                 .map(|it| format!("'{it}'"))
                 .collect::<Vec<_>>()
                 .join("; ");
-            Err(ValueError::FormattedMessage(t!("input-location-write-one-of", names)))
+            Err(ValueError::FormattedMessage(t!("input-ambiguous-location", names)))
         }
     }
 }
@@ -59,7 +59,7 @@ pub fn parse_location(text: &str) -> Result<Location, ValueError> {
 /// Parses a position in Mexico as `LAT,LON` in degrees. A decimal comma is accepted if another
 /// separator divides the two. The error for a position outside Mexico suggests a likely correction.
 pub fn parse_position(text: &str) -> Result<Location, ValueError> {
-    const INVALID_POSITION: ValueError = invalid(t!("input-write-position-19-4326"));
+    const INVALID_POSITION: ValueError = invalid(t!("input-invalid-position"));
     let is_separator = |part: char| part.is_whitespace() || matches!(part, ';' | '/');
     let mut parts: Vec<&str> = text.split(is_separator).filter(|part| !part.is_empty()).collect();
     if let [only] = parts[..] {
@@ -69,14 +69,14 @@ pub fn parse_position(text: &str) -> Result<Location, ValueError> {
     let degrees =
         |part: &str| parse_micro_degrees(part.trim_end_matches(',')).ok_or(INVALID_POSITION);
     let (position, correction) = correct_coordinates(degrees(north)?, degrees(east)?)
-        .ok_or_else(|| invalid(t!("input-not-mexico")))?;
+        .ok_or_else(|| invalid(t!("input-outside-mexico")))?;
     let latitude = f64::from(position.latitude_e6) / 1e6;
     let longitude = f64::from(position.longitude_e6) / 1e6;
     if correction.is_none() {
         return Ok(Location { latitude, longitude });
     }
     let probably = format!("{latitude},{longitude}");
-    Err(ValueError::FormattedMessage(t!("input-not-mexico-perhaps", probably)))
+    Err(ValueError::FormattedMessage(t!("input-outside-mexico-suggestion", probably)))
 }
 
 #[cfg(test)]

@@ -41,7 +41,7 @@ pub fn resolve<'a>(
     };
     let matches: Vec<_> = codes.into_iter().filter(|(_, code)| is_same(code)).collect();
     let [(name, code)] = matches[..] else { return None };
-    warnings.add(t!("input-read-service", wanted, code));
+    warnings.add(t!("input-service-read-as", wanted, code));
     Some(name)
 }
 

@@ -159,7 +159,7 @@ pub type WeeksOfMonth = Vec<u32>;
 /// # Errors
 /// Fails if any item is not a valid week.
 pub fn parse_month_weeks(text: &str) -> Result<WeeksOfMonth, ValueError> {
-    const INVALID_MONTH_WEEKS: ValueError = invalid(t!("input-weeks-month-1-2"));
+    const INVALID_MONTH_WEEKS: ValueError = invalid(t!("input-invalid-month-weeks"));
     let week = |word: &str| match word {
         "LAST" | "ULTIMA" | "ULTIMO" => Ok(5),
         number => {
@@ -246,7 +246,7 @@ fn parse_row(row: &table::Row<'_, Column>, date_order: DateOrder) -> Result<Shif
         let mut columns = <Column as table::Column>::HEADINGS.iter();
         match columns.find(|(_, headings)| headings.contains(&field.as_str())) {
             Some((column, _)) => row.error(*column, problem.texts()),
-            None => t!("input-field-problem-2", field, problem = problem.texts()),
+            None => t!("input-problem-in-field", field, problem = problem.texts()),
         }
     })?;
     Ok(shift)
@@ -369,7 +369,7 @@ pub fn parse_number<const MIN: u32>(text: &str) -> Result<u32, ValueError> {
     match units::parse_count(text) {
         _ if text.is_empty() => Ok(0),
         Some(number) if number >= MIN => Ok(number),
-        _ => Err(ValueError::FormattedMessage(t!("input-must-whole-number-more", min = MIN))),
+        _ => Err(ValueError::FormattedMessage(t!("input-expected-whole-number", min = MIN))),
     }
 }
 
@@ -385,7 +385,7 @@ pub(crate) fn parse_bool(text: &str) -> Result<bool, ValueError> {
         "SI" | "S" | "YES" | "Y" | "X" | "1" | "TRUE" | "VERDADERO" => Ok(true),
         "NO" | "N" | "0" | "FALSE" | "FALSO" => Ok(false),
         _ if text.is_empty() => Ok(false),
-        _ => Err(invalid(t!("input-must-yes-no"))),
+        _ => Err(invalid(t!("input-expected-yes-or-no"))),
     }
 }
 

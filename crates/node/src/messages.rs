@@ -42,7 +42,7 @@ pub(super) fn load(config: &Configuration) -> Result<Option<Arc<Messenger>>, Sta
         .collect::<Result<Vec<_>, _>>()?;
     if !settings.smtp.is_empty() {
         if !SmtpClient::is_mailbox(&settings.mail_from) {
-            return Err(invalid_setting("messages.mail_from", t!("auth-sender-not-mail-address")));
+            return Err(invalid_setting("messages.mail_from", t!("auth-invalid-mail-sender")));
         }
         let login = secret("messages.smtp_login", &settings.smtp_login)?;
         let login = login.as_ref().map(|text| text.as_str());

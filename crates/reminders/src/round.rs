@@ -249,7 +249,11 @@ impl<E: RoundIo> Round<'_, E> {
         let Reminder { id, person, .. } = &message.reminder;
         // Mask the person's ID, because a mail server's reply often repeats the recipient address.
         let detail = detail.replace(person, "{person}");
-        let texts = if is_retried { t!("cli-stays-outbox") } else { t!("cli-not-retried") };
+        let texts = if is_retried {
+            t!("cli-reminder-will-be-retried")
+        } else {
+            t!("cli-reminder-dropped")
+        };
         self.environment.warn(t!("cli-reminder-not-delivered", id, detail, outcome = texts));
         self.counts.unsent += 1;
     }

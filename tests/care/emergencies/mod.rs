@@ -70,6 +70,7 @@ fn booked_ward(referral: &Value) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 1)]
+#[ignore = "suite: stress"]
 async fn every_interface_gives_the_same_ward_or_rejection() {
     let region = Region::install().await;
 

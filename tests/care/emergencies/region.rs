@@ -14,7 +14,6 @@ use std::fmt::Write;
 use std::fs;
 use std::process::{Child, Stdio};
 use tempfile::TempDir;
-use tokio::net::TcpStream;
 
 /// A small hospital that refers every patient. It has a general ward and a clinic.
 pub const SENDER: &str = "DGIMB900020";
@@ -99,7 +98,10 @@ impl Region {
             directory,
             _core: core,
         };
-        wait_until("the node listens", async || TcpStream::connect(&address).await.is_ok()).await;
+        wait_until("the node asks for a sign-in", async || {
+            region.grpc.status(0).await.is_err_and(|it| it.code() == tonic::Code::Unauthenticated)
+        })
+        .await;
         region.cli(&["cluster", "init", "--timeout", "90s"]).expect_success();
 
         region.operator = region.login(&["operator:1"]);

@@ -1,16 +1,20 @@
 //! Conversion of the policy to and from messages.
 
+use crate::InputError;
 use crate::convert::{diversion, pathway, person, referral_times, request};
 use crate::input::{FieldError, Problem};
 use crate::validate::{check_max_count, narrow, parse_enum};
 use crate::{time, v1};
+use ledger::Operation;
 use ledger::View;
 use ledger::limits::{COHORTS_MAX, FEED_SENDERS_MAX, MEXICAN_STATE_COUNT, POLICY_RULES_MAX};
+use ledger::model::PolicyVersion;
 use ledger::model::{
     Action, Actions, BasisKind, Cohort, Detour, Disposition, EvidenceRules, Feeders,
     InstitutionCode, JournalDays, Moment, Policy, Purposes, QueueRule, Role, Roles, Routing, Rule,
     Text,
 };
+use ledger::operations::PutPolicy;
 use prost_types::Duration;
 use std::sync::Arc;
 
@@ -20,6 +24,21 @@ use std::sync::Arc;
 pub fn is_emergency(policy: Option<&v1::Policy>, triage: i32) -> bool {
     let threshold = policy.map_or(v1::Triage::Orange as i32, |policy| policy.emergency_triage);
     (v1::Triage::Red as i32..=threshold).contains(&triage)
+}
+
+/// Parses a request to replace the policy.
+///
+/// # Errors
+/// Fails if a field is invalid.
+pub fn parse_put(view: &View, input: &v1::PutPolicyRequest) -> Result<Operation, InputError> {
+    let mut requested = input.policy.clone();
+    if let Some(requested) = &mut requested {
+        let active = active_message(view);
+        keep_omitted_limits(requested, active.as_ref());
+    }
+    let policy = read(requested.as_ref())?;
+    let replaces = input.policy_version.map(PolicyVersion);
+    Ok(Operation::PutPolicy(PutPolicy { replaces, policy }))
 }
 
 /// Fills in the time limits that `policy` omits from `active`, and removes those that are zero. A

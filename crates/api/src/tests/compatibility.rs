@@ -1,5 +1,5 @@
-//! Backward compatibility check: everything in a released API must keep its number, name and type.
-//! Only additions are allowed, as with `buf breaking` under FILE and WIRE_JSON.
+//! Everything in the last release's API must keep its number, name and type, as with `buf breaking`
+//! under FILE and WIRE_JSON, unless the changelog permits the break.
 //!
 //! Run `CUPO_RELEASE=1 cargo test -p api released_api` to record the current messages as released.
 
@@ -23,7 +23,8 @@ fn released_api_is_unchanged() {
     if std::env::var_os("CUPO_RELEASE").is_some() {
         return write_released(current);
     }
-    let breaking_changes = breaking_changes(&decode_set(RELEASED_DESCRIPTORS), &current);
+    let mut breaking_changes = breaking_changes(&decode_set(RELEASED_DESCRIPTORS), &current);
+    breaking_changes.retain(|change| !super::permitted::is_permitted(change));
     assert!(
         breaking_changes.is_empty(),
         "breaking changes to the released API:\n{}",

@@ -3,3 +3,5 @@
 mod compatibility;
 mod conversion;
 mod descriptor;
+#[path = "../../../../tests/compatibility/permitted.rs"]
+mod permitted;

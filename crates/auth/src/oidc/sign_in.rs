@@ -95,10 +95,10 @@ impl SignInError {
     pub fn texts(&self) -> Texts<String> {
         match self {
             Self::Unavailable(detail) => t!("auth-provider-unreachable", detail),
-            Self::NoDeviceFlow { issuer } => t!("auth-not-support-device-code", issuer),
-            Self::NoSignInPage { issuer } => t!("auth-offers-no-sign-page", issuer),
+            Self::NoDeviceFlow { issuer } => t!("auth-device-code-unsupported", issuer),
+            Self::NoSignInPage { issuer } => t!("auth-no-sign-in-page", issuer),
             Self::Rejected { issuer, error } => t!("auth-issuer-responded-error", issuer, error),
-            Self::Expired => t!("auth-code-not-confirmed-time").into(),
+            Self::Expired => t!("auth-device-code-expired").into(),
         }
     }
 }

@@ -146,7 +146,7 @@ impl Authority {
         if !Self::VALIDITY_DAYS.contains(&days) {
             let min = Self::VALIDITY_DAYS.start();
             let max = Self::VALIDITY_DAYS.end();
-            let bounds = t!("auth-validity-must-days-not", least = min, most = max, days);
+            let bounds = t!("auth-validity-out-of-range", least = min, most = max, days);
             return Err(FileProblem::InvalidRequest(bounds).in_file(&file));
         }
         let key_file = file.with_extension("key");
@@ -189,7 +189,7 @@ impl Authority {
         }
         let count = revoked.len() - before;
         if count == 0 {
-            let message = t!("auth-no-certificate-revoke", certified);
+            let message = t!("auth-nothing-to-revoke", certified);
             return Err(FileProblem::InvalidRequest(message).in_file(&self.directory));
         }
         self.write_revocations(revoked)?;

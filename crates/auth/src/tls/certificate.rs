@@ -54,17 +54,17 @@ impl CertificateRejection {
         match self {
             Self::Malformed => t!("auth-malformed"),
             Self::Expired => t!("auth-expired"),
-            Self::NotYetValid => t!("auth-not-valid-yet"),
+            Self::NotYetValid => t!("auth-certificate-not-yet-valid"),
             Self::Revoked => t!("auth-revoked"),
             Self::UnknownAuthority => {
-                t!("auth-issued-unknown-authority")
+                t!("auth-certificate-unknown-authority")
             }
-            Self::WrongUsage => t!("auth-not-valid-use"),
-            Self::WrongAddress => t!("auth-not-valid-address"),
+            Self::WrongUsage => t!("auth-certificate-wrong-use"),
+            Self::WrongAddress => t!("auth-certificate-wrong-address"),
             Self::WrongCluster => {
-                t!("auth-subject-not-belong-cluster")
+                t!("auth-certificate-of-other-cluster")
             }
-            Self::Missing => t!("auth-none-presented"),
+            Self::Missing => t!("auth-certificate-missing"),
         }
     }
 

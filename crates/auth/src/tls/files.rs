@@ -70,11 +70,11 @@ impl FileProblem {
             Self::InsecurePermissions { mode } => {
                 t!("auth-mode-lets-others-read", mode = format!("{mode:o}"))
             }
-            Self::InvalidPem => t!("auth-not-expected-pem-content").into(),
-            Self::KeyMismatch => t!("auth-key-not-match-certificate").into(),
+            Self::InvalidPem => t!("auth-invalid-pem").into(),
+            Self::KeyMismatch => t!("auth-key-certificate-mismatch").into(),
             Self::InvalidCertificate(reason) => reason.texts().into(),
             Self::WrongSubject { found, expected } => {
-                t!("auth-issued-not", found, wanted = expected)
+                t!("auth-certificate-of-other-subject", found, wanted = expected)
             }
             Self::InvalidRequest(texts) => texts.clone(),
         }

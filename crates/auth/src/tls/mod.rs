@@ -89,7 +89,7 @@ impl Tls {
         let LoadedTls { own_certificate, trust, .. } = LoadedTls::new(files, &contents, node)?;
         let chain: Vec<CertificateDer<'static>> = files::pem_items(file, &contents.certificate)?;
         if trust.verify(&chain, CertificateUsage::ClientAuth, UnixTime::now()).is_err() {
-            let texts = t!("auth-cannot-connect-other-nodes");
+            let texts = t!("auth-certificate-lacks-client-use");
             return Err(FileProblem::InvalidRequest(texts.into()).in_file(file));
         }
         let leaf = chain.first().and_then(|first| EndEntityCert::try_from(first).ok());
@@ -99,7 +99,7 @@ impl Tls {
         };
         match host.zip(leaf) {
             Some((host, leaf)) if !is_valid_for(&leaf, host) => {
-                let texts = t!("auth-not-valid-node-address", host);
+                let texts = t!("auth-certificate-lacks-node-address", host);
                 Err(FileProblem::InvalidRequest(texts).in_file(file))
             }
             _ => Ok(own_certificate),

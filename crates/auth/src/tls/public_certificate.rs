@@ -72,7 +72,7 @@ impl LoadedCertificate {
         let first = chain.first().ok_or_else(|| FileProblem::InvalidPem.in_file(certificate))?;
         let leaf = EndEntityCert::try_from(first).map_err(|error| invalid(error.into()))?;
         if leaf.valid_dns_names().next().is_none() {
-            let texts = t!("auth-first-certificate-no-dns");
+            let texts = t!("auth-certificate-lacks-dns-name");
             return Err(FileProblem::InvalidRequest(texts.into()).in_file(certificate));
         }
         let expires_at = expires_at(&leaf).map_err(invalid)?;

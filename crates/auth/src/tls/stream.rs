@@ -41,15 +41,15 @@ impl TlsError {
         match self {
             Self::PeerCertificateRejected(reason) => {
                 let texts = reason.texts();
-                t!("auth-certificate-rejected", detail = texts)
+                t!("auth-peer-certificate-rejected", detail = texts)
             }
             Self::OwnCertificateRejected(reason) => {
                 let texts = reason.texts();
-                t!("auth-rejected-presented", detail = texts)
+                t!("auth-own-certificate-rejected", detail = texts)
             }
-            Self::NoTls => t!("auth-not-use-tls").into(),
+            Self::NoTls => t!("auth-peer-without-tls").into(),
             Self::WrongNode { found, expected } => {
-                t!("auth-peer-not-node", found, wanted = expected)
+                t!("auth-wrong-peer", found, wanted = expected)
             }
         }
     }

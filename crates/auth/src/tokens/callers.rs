@@ -110,9 +110,9 @@ impl TryFrom<String> for RoleName {
     }
 }
 
-const BAD_ROLE: Message = t!("auth-role-must-desk-facility");
-const BAD_INSTITUTION: Message = t!("auth-institution-code-must");
-const BAD_AUDIENCE: Message = t!("auth-audience-must-non-empty");
+const BAD_ROLE: Message = t!("auth-invalid-role");
+const BAD_INSTITUTION: Message = t!("auth-invalid-institution-code");
+const BAD_AUDIENCE: Message = t!("auth-invalid-audience");
 
 fn every_algorithm() -> Vec<Algorithm> {
     ALGORITHMS.to_vec()
@@ -156,7 +156,7 @@ impl CallersConfig {
         let file: CallersFile = i18n::from_toml(text, &[BAD_ROLE, BAD_INSTITUTION, BAD_AUDIENCE])?;
         let audience = file.audience.unwrap_or_else(|| cluster.to_owned());
         if file.issuer.len() > ISSUERS_MAX {
-            return Err(t!("auth-most-issuers-allowed", issuers_max = ISSUERS_MAX));
+            return Err(t!("auth-too-many-issuers", issuers_max = ISSUERS_MAX));
         }
         let mut issuers: Vec<(TrustedIssuer, Arc<Keyring>)> = Vec::with_capacity(file.issuer.len());
         for mut issuer in file.issuer {
@@ -223,7 +223,7 @@ impl TrustedIssuer {
         let unsupported = self.algorithms.iter().find(|algorithm| !ALGORITHMS.contains(algorithm));
         if let Some(unsupported) = unsupported {
             return Err(t!(
-                "auth-not-supported",
+                "auth-algorithm-unsupported",
                 weak = format!("{unsupported:?}"),
                 algorithms = format!("{ALGORITHMS:?}")
             ));
@@ -237,7 +237,7 @@ impl TrustedIssuer {
             None if self.issuer.contains("://") && !self.is_built_in() => {
                 KeySource::Discovery { issuer: self.issuer.clone(), authorities }
             }
-            None => return Err(t!("auth-set-keys-file-https").into()),
+            None => return Err(t!("auth-keys-source-missing").into()),
         };
         source.check()?;
         Ok(source)

@@ -156,7 +156,7 @@ impl CitizenSignIn {
                 .map_err(|error| error.texts())?
                 .for_citizens();
         if !(1..=24).contains(&settings.hours) {
-            return Err(t!("auth-hours-must-1-24").into());
+            return Err(t!("auth-session-hours-out-of-range").into());
         }
         let codes_per_day = settings.codes_per_day;
         if codes_per_day > SIGN_IN_CODES_MAX {

@@ -86,17 +86,17 @@ impl IssuerError {
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
-            Self::Malformed { line } => t!("auth-cannot-parse-line-issuer", line),
-            Self::InvalidKeys => t!("auth-issuer-needs-1-keys", own_keys_max = BUILT_IN_KEYS_MAX),
+            Self::Malformed { line } => t!("auth-issuer-file-syntax", line),
+            Self::InvalidKeys => t!("auth-issuer-keys-invalid", own_keys_max = BUILT_IN_KEYS_MAX),
             Self::VersionsExhausted => t!("auth-version-255-last").into(),
-            Self::InvalidClusterName => t!("auth-cluster-name-must-1").into(),
+            Self::InvalidClusterName => t!("auth-invalid-cluster-name").into(),
             Self::InvalidLifetime => {
-                t!("auth-token-lifetime-must-second", hours = TOKEN_SECONDS_MAX / 3600)
+                t!("auth-token-lifetime-out-of-range", hours = TOKEN_SECONDS_MAX / 3600)
             }
             Self::PrincipalTooLarge => {
-                t!("auth-user-numbers-must-below", named_elsewhere = EXTERNAL_PRINCIPAL_MIN)
+                t!("auth-user-number-too-high", named_elsewhere = EXTERNAL_PRINCIPAL_MIN)
             }
-            Self::NoRandomness => t!("auth-system-random-number").into(),
+            Self::NoRandomness => t!("auth-randomness-failed").into(),
         }
     }
 }

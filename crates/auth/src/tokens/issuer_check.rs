@@ -46,7 +46,7 @@ fn check_built_in_audience(issuer: &TrustedIssuer) -> Result<(), Texts<String>> 
         return Ok(());
     }
     Err(t!(
-        "auth-tokens-audience-but-only",
+        "auth-audience-mismatch",
         cluster = format!("{cluster:?}"),
         accepted = format!("{accepted:?}")
     ))
@@ -57,7 +57,7 @@ fn check_usable_key(issuer: &TrustedIssuer, keys: &Keys) -> Result<(), Texts<Str
     if algorithms.iter().any(|algorithm| keys.matching(None, *algorithm).next().is_some()) {
         return Ok(());
     }
-    Err(t!("auth-none-keys", algorithms = format!("{algorithms:?}")))
+    Err(t!("auth-no-key-for-algorithms", algorithms = format!("{algorithms:?}")))
 }
 
 /// Checks that the node trusts the tokens that it issues to citizens.
@@ -74,7 +74,7 @@ fn check_citizen_issuer(
     let is_missing = matches!(keyring.source, KeySource::File(_))
         && keyring.keys().matching(key.as_deref(), Algorithm::EdDSA).next().is_none();
     if is_missing {
-        let problem = t!("auth-keys-lack-key-citizens").into();
+        let problem = t!("auth-citizens-key-unpublished").into();
         return Err(with_issuer_name(issuer, &problem));
     }
     Ok(())

@@ -30,13 +30,13 @@ impl Keys {
     /// # Errors
     /// If the text is not a JWK set, or has too many or no usable keys.
     pub fn parse(text: &str) -> Result<Self, Texts<String>> {
-        let invalid_set = |error: serde_json::Error| t!("auth-not-jwk-set-rfc", error);
+        let invalid_set = |error: serde_json::Error| t!("auth-invalid-jwk-set", error);
         let key_set: KeySet = serde_json::from_str(text).map_err(invalid_set)?;
         let keys: Vec<Key> = key_set.keys.into_iter().filter_map(Key::read).collect();
         match keys.len() {
             0 => Err(t!("auth-no-signature-key").into()),
             1..=KEYS_MAX => Ok(Self(keys)),
-            count => Err(t!("auth-keys-most-allowed", many = count, keys_max = KEYS_MAX)),
+            count => Err(t!("auth-too-many-keys", many = count, keys_max = KEYS_MAX)),
         }
     }
 

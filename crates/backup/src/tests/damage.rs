@@ -15,7 +15,15 @@ fn damaged_object_is_reported_and_the_rest_is_restored() {
     let journals = store.files::<JournalName>();
     let [.., log, last_log] = &logs[..] else { panic!("{logs:?}") };
     let snapshot = &store.files::<SnapshotName>()[2];
-    let chunk = &store.files::<ChunkName>()[2];
+    let is_only_in_newest_snapshot = |file: &&PathBuf| {
+        let intact = fs::read(file).unwrap();
+        fs::remove_file(file).unwrap();
+        let restored = store.restore(None);
+        fs::write(file, intact).unwrap();
+        !restored.damage.is_empty() && restored.recovery.is_ok()
+    };
+    let chunks = store.files::<ChunkName>();
+    let chunk = chunks.iter().find(is_only_in_newest_snapshot).unwrap();
     let remove = |file: &PathBuf| fs::remove_file(file).unwrap();
     let replace_with_next = |file: &PathBuf| fs::write(file, fs::read(last_log).unwrap()).unwrap();
     let replace_with_text = |file: &PathBuf| fs::write(file, "not a backup").unwrap();

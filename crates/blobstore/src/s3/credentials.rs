@@ -87,7 +87,7 @@ enum Source {
 impl Source {
     fn new(settings: &S3Settings<'_>, task_path: Option<&str>) -> Result<Self, SettingError> {
         let source = settings.credentials_source;
-        let required = |setting: Setting| setting.invalid(t!("backup-source-requires", source));
+        let required = |setting: Setting| setting.invalid(t!("backup-credentials-missing", source));
         let file =
             Some(settings.credentials.to_owned()).filter(|file| !file.as_os_str().is_empty());
         let issuer = |allow_link_local: bool| match settings.credentials_url {

@@ -3,6 +3,7 @@
 //! `CUPO_RELEASE=1` appends the current codes to the file that `tests/compatibility/release.sh`
 //! records.
 
+use super::permitted::is_permitted;
 use api::v1::ErrorReason;
 use std::collections::BTreeMap;
 use std::fs::{self, OpenOptions};
@@ -32,7 +33,7 @@ fn released_reasons_keep_their_exit_codes() {
     let released: Vec<_> =
         released.lines().filter_map(|line| line.strip_prefix("exit ")?.split_once(' ')).collect();
     assert!(released.len() > 100, "only {} reasons", released.len());
-    for (exit, reason) in released {
+    for (exit, reason) in released.into_iter().filter(|(_, reason)| !is_permitted(reason)) {
         assert_eq!(current.get(reason).map(String::as_str), Some(exit), "{reason}");
     }
 }

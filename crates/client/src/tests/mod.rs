@@ -1,6 +1,8 @@
 //! Tests of endpoint selection, retries, request IDs and error explanations.
 
 pub(crate) mod compatibility;
+#[path = "../../../../tests/compatibility/permitted.rs"]
+mod permitted;
 
 use super::endpoints::{DEFAULT_ENDPOINTS, parse_endpoints};
 use super::{CallKind, ClientError, Session};

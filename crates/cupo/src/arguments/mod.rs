@@ -21,8 +21,8 @@ use i18n::{localize, process, t};
 #[derive(Debug, Parser)]
 #[command(
     name = "cupo",
-    about = localize(t!("help-find-book-beds")),
-    after_help = localize(t!("help-exit-codes-0-success")),
+    about = localize(t!("help-program-about")),
+    after_help = localize(t!("help-exit-codes")),
     disable_help_flag = true,
     disable_help_subcommand = true,
     disable_version_flag = true,

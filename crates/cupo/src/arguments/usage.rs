@@ -74,7 +74,7 @@ fn explain_clap_error(error: &clap::Error, hint: Texts<String>) -> Explanation {
         }
         ErrorKind::ArgumentConflict => {
             let prior = context(ContextKind::PriorArg);
-            ("ARGUMENTS_CONFLICT", t!("usage-cannot-used-2", argument, prior))
+            ("ARGUMENTS_CONFLICT", t!("usage-conflicting-arguments", argument, prior))
         }
         ErrorKind::InvalidValue if value.is_empty() => {
             ("VALUE_MISSING", t!("usage-needs-value", argument))
@@ -110,7 +110,7 @@ fn translate_parser_error(message: &str) -> Texts<String> {
     }
     match message {
         "invalid digit found in string" | "cannot parse integer from empty string" => {
-            t!("usage-expected-whole-number-0").into()
+            t!("usage-expected-non-negative").into()
         }
         "number too large to fit in target type" => t!("usage-too-large").into(),
         "invalid socket address syntax" => t!("usage-expected-ip-address-port").into(),

@@ -111,7 +111,7 @@ pub struct IssueOptions {
 }
 
 pub(super) fn parse_cluster_name(text: &str) -> Result<String, &'static str> {
-    let message = localize(t!("cli-cluster-name-1-32"));
+    let message = localize(t!("cli-invalid-cluster-name"));
     configuration::is_cluster_name(text).then(|| text.to_owned()).ok_or(message)
 }
 
@@ -198,7 +198,8 @@ pub(super) fn parse_subject(
 ) -> Result<Subject, ClientError> {
     let name = format!("cupo://{}/{}", authority.cluster(), subject.replacen(':', "/", 1));
     name.parse().map_err(|()| {
-        let problem = FileProblem::InvalidRequest(t!("cli-not-node-3-facility", who = subject));
+        let problem =
+            FileProblem::InvalidRequest(t!("cli-invalid-certificate-subject", who = subject));
         ClientError::from(problem.in_file(directory))
     })
 }

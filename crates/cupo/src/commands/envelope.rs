@@ -93,7 +93,7 @@ pub struct EnvelopeBinding {
         help = localize(t!("help-booking-booking-number")))]
     pub booking: u64,
     #[arg(long, value_parser = values::parse_person_id, value_name = "UUID",
-        help = localize(t!("help-only-person")))]
+        help = localize(t!("help-person-filter")))]
     pub person: Uuid,
 }
 
@@ -103,9 +103,9 @@ pub enum EnvelopeKey {
     #[command(about = localize(t!("help-envelope-key-new")))]
     New {
         #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
-            help = localize(t!("help-facility-current-former")))]
+            help = localize(t!("help-facility-any-clues")))]
         facility: Clues,
-        #[arg(long, value_name = "FILE", help = localize(t!("help-new-output-file-readable")))]
+        #[arg(long, value_name = "FILE", help = localize(t!("help-private-output-file")))]
         to: PathBuf,
     },
     #[command(about = localize(t!("help-envelope-key-publish")))]
@@ -282,7 +282,7 @@ pub(super) fn read_secret_key(file: &Path) -> Result<FacilityKey, LocalError> {
 }
 
 fn destination(binding: &EnvelopeBinding, facility: Clues) -> Result<Destination, LocalError> {
-    let zero_id_error = || LocalError::impossible(t!("cli-person-id-cannot-zero"));
+    let zero_id_error = || LocalError::impossible(t!("cli-zero-person-id"));
     let person = NonZeroU128::new(binding.person.as_u128()).ok_or_else(zero_id_error)?;
     let subject = Subject::Booking(CommitmentId(binding.booking));
     Ok(Destination { subject, facility, person: PersonId(person) })

@@ -30,7 +30,7 @@ pub fn parse_target(text: &str) -> Result<ExplainTarget, ValueError> {
         Some(booking) => booking.ok().map(ExplainTarget::Booking),
         None => values::parse_referral_id(text).ok().map(ExplainTarget::Referral),
     };
-    target.ok_or_else(|| invalid(t!("cli-specify-1234-referrals")))
+    target.ok_or_else(|| invalid(t!("cli-referral-or-booking-expected")))
 }
 
 /// Prints a referral's full history from the journal and, for each routing decision, its inputs,

@@ -106,14 +106,14 @@ impl Explain for CommandError {
             Self::PlaceTaken { error, alternatives } => {
                 let places = alternatives.join(", ");
                 let mut explanation = error.explain();
-                explanation.hint = t!("cli-availability-search-more", places);
+                explanation.hint = t!("cli-try-other-places", places);
                 explanation
             }
             Self::Local(error) => error.explain(),
             Self::FeedInterrupted { error, first } => {
                 let mut explanation = error.explain();
                 let texts = explanation.hint;
-                explanation.hint = t!("cli-resume-repeat-command", detail = texts, first);
+                explanation.hint = t!("cli-resume-from-part", detail = texts, first);
                 explanation
             }
             Self::InvalidPolicyFile(error) => error.explain(),
@@ -130,9 +130,9 @@ impl Explain for CommandError {
             Self::OutputFailed(error) => Explanation::new(
                 Exit::Other,
                 "OUTPUT",
-                t!("cli-data-could-not-written"),
+                t!("cli-output-failed"),
                 i18n::error_chain(error),
-                t!("cli-check-where-stdout"),
+                t!("cli-output-failed-remedy"),
             ),
         }
     }

@@ -33,7 +33,7 @@ pub enum IncidentCommand {
     #[command(about = localize(t!("incident-help-evacuate")))]
     Evacuate {
         #[arg(value_parser = values::parse_clues, value_name = "CLUES",
-            help = localize(t!("help-facility-current-former")))]
+            help = localize(t!("help-facility-any-clues")))]
         clues: Clues,
         #[command(flatten)]
         opening: OpeningArgs,

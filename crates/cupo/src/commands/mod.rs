@@ -107,7 +107,7 @@ pub enum Command {
     #[command(about = localize(t!("help-demo-about")))]
     Demo(demo::Demo),
     /// Benchmarks.
-    #[command(subcommand, about = localize(t!("help-bench-run-benchmarks")))]
+    #[command(subcommand, about = localize(t!("help-bench-about")))]
     Bench(bench::Bench),
     #[command(about = localize(t!("setup-help")))]
     Setup(setup::Setup),

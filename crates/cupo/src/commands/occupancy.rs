@@ -49,7 +49,7 @@ pub enum Grouping {
 #[derive(Debug, Args)]
 pub struct WardFilter {
     #[arg(long, value_name = "OC", value_parser = values::parse_state,
-        help = localize(t!("help-only-state-first-two")))]
+        help = localize(t!("help-state-filter")))]
     state: Option<String>,
     #[arg(long = "facility", alias = "hospital",
         value_name = "CLUES", value_parser = values::parse_clues, conflicts_with = "state",

@@ -38,10 +38,10 @@ pub enum ReportCommand {
 #[derive(Debug, Args)]
 pub struct ReportFilter {
     #[arg(long, value_name = "OC", value_parser = values::parse_state,
-        help = localize(t!("help-only-state-first-two")))]
+        help = localize(t!("help-state-filter")))]
     state: Option<String>,
     #[arg(long, value_name = "IMS", value_parser = choices::parse_institution,
-        help = localize(t!("help-only-institution-imb")))]
+        help = localize(t!("help-institution-filter")))]
     institution: Option<String>,
     #[arg(long = "facility", value_name = "CLUES", value_parser = values::parse_clues,
         conflicts_with_all = ["state", "institution"],

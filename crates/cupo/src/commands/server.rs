@@ -18,7 +18,7 @@ pub(super) fn variables_help() -> String {
     let lines = known_variables().into_iter().map(|name| format!("  {name}\n"));
     format!(
         "{}:\n{}",
-        localize(t!("help-environment-variables-take")),
+        localize(t!("help-environment-variables")),
         lines.collect::<String>().trim_end()
     )
 }

@@ -48,7 +48,7 @@ pub enum TokenKeysCommand {
         #[arg(value_name = "CLUSTER",
             help = localize(t!("help-token-new-cluster")))]
         cluster: String,
-        #[arg(long, value_name = "FILE", help = localize(t!("help-new-output-file-readable")))]
+        #[arg(long, value_name = "FILE", help = localize(t!("help-private-output-file")))]
         to: PathBuf,
     },
     #[command(about = localize(t!("help-token-keys-rotate")))]
@@ -149,11 +149,11 @@ fn read_issuer(file: &Path) -> Result<BuiltInIssuer, LocalError> {
 fn claims_from_args(args: &TokenIssueArgs) -> Result<TokenClaims, CommandError> {
     let author = api::convert::request::author(Some(&args.author)).ok().flatten();
     if args.author.role() == Role::Citizen && args.person.is_none() {
-        return Err(LocalError::impossible(t!("cli-citizen-token-must")).into());
+        return Err(LocalError::impossible(t!("cli-citizen-token-needs-person")).into());
     }
     let bound_to = |file: &PathBuf| {
         binding_from_certificate_or_jwk(&files::read_bytes(file, RESPONSE_BYTES_MAX)?)
-            .ok_or_else(|| files::invalid_file_error(file, t!("cli-contains-neither-pem").into()))
+            .ok_or_else(|| files::invalid_file_error(file, t!("cli-not-certificate-or-jwk").into()))
     };
     Ok(TokenClaims {
         author: author.ok_or_else(|| issuer_error(IssuerError::PrincipalTooLarge))?,

@@ -81,15 +81,15 @@ fn describe_response(
         facts.sort_unstable();
         let facts =
             [reason.name.to_owned()].into_iter().chain(facts).collect::<Vec<_>>().join(", ");
-        return t!("cli-not-serve-person-now", institution, facts, remedy);
+        return t!("cli-person-denied", institution, facts, remedy);
     }
     let basis_text = basis_text(response);
     let card = match (card_shown, response.credential_good) {
         (false, _) => Texts::default(),
         (true, true) => t!("cli-credential-valid").texts(),
-        (true, false) => t!("cli-credential-not-valid-ask").texts(),
+        (true, false) => t!("cli-credential-invalid-note").texts(),
     };
-    t!("cli-serve-person", institution, right = basis_text, card)
+    t!("cli-person-allowed", institution, right = basis_text, card)
 }
 
 /// Returns a note that says how old the response's data are, or an empty text unless `may_be_stale`
@@ -114,7 +114,7 @@ fn basis_text(response: &VerifyResponse) -> Texts<String> {
     let name = |language: Language| tables::basis_kind(basis.kind).to_display_text(language);
     let policy = basis.policy_version.unwrap_or_default();
     match basis.kind() {
-        BasisKind::Emergency => t!("cli-emergency-must-justified", policy),
+        BasisKind::Emergency => t!("cli-emergency-basis", policy),
         _ => t!(
             "cli-under-policy",
             name = Texts::from_fn(name),

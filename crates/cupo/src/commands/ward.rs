@@ -38,13 +38,13 @@ pub enum WardCommand {
     #[command(about = localize(t!("help-ward-list")))]
     List {
         #[arg(value_parser = values::parse_clues, value_name = "CLUES",
-            help = localize(t!("help-facility-current-former")))]
+            help = localize(t!("help-facility-any-clues")))]
         clues: Clues,
     },
     #[command(about = localize(t!("help-ward-board")))]
     Beds {
         #[arg(value_parser = values::parse_clues, value_name = "CLUES",
-            help = localize(t!("help-facility-current-former")))]
+            help = localize(t!("help-facility-any-clues")))]
         clues: Clues,
         #[arg(value_name = "CODE", help = localize(t!("help-ward-board-service")))]
         service: Option<String>,
@@ -55,7 +55,7 @@ pub enum WardCommand {
 #[derive(Clone, Debug, Args)]
 pub struct WardReport {
     #[arg(value_parser = values::parse_clues, value_name = "CLUES",
-        required_unless_present = "table", help = localize(t!("help-facility-current-former")))]
+        required_unless_present = "table", help = localize(t!("help-facility-any-clues")))]
     pub clues: Option<Clues>,
     #[arg(value_name = "CODE|as-before", required_unless_present = "table",
         conflicts_with = "table",
@@ -114,7 +114,7 @@ fn parse_repeat_last(text: &str) -> Result<RepeatLastReport, ValueError> {
     if is_unchanged_keyword(text) {
         Ok(RepeatLastReport)
     } else {
-        Err(invalid(t!("cli-only-before-allowed")))
+        Err(invalid(t!("cli-only-as-before-allowed")))
     }
 }
 
@@ -395,13 +395,13 @@ fn explain_outcome(ward: &CountedWard, outcome: &Outcome) -> Texts<String> {
     let held_above = outcome.claim_held_above.or(excess_over);
 
     if outcome.proposed_beds.is_some() {
-        t!("cli-no-bed-booked-until", confirm)
+        t!("cli-beds-unconfirmed", confirm)
     } else if let Some(registered) = held_above {
-        t!("cli-beds-registered", registered, confirm)
+        t!("cli-beds-above-registered", registered, confirm)
     } else if let Some(by) = outcome.overcommitted {
-        t!("cli-incoming-patients-no-bed", by)
+        t!("cli-incoming-lack-beds", by)
     } else if reserved > 0 {
-        t!("cli-reserved-incoming-patients", kept = reserved)
+        t!("cli-beds-reserved", kept = reserved)
     } else {
         Default::default()
     }

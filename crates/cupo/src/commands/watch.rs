@@ -24,7 +24,7 @@ pub struct Watch {
     #[arg(long, value_name = "N", help = localize(t!("help-start-after-revision")))]
     pub after_revision: Option<u64>,
     #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
-        help = localize(t!("help-only-facility")))]
+        help = localize(t!("help-only-this-facility")))]
     pub facility: Option<Clues>,
 }
 
@@ -128,7 +128,7 @@ where
             _ = &mut interrupt => return Ok(Exit::Success),
         };
         context.print_notice(match after {
-            None => t!("notice-watching-events-now").into(),
+            None => t!("notice-watching-events").into(),
             Some(revision) => t!("notice-watching-from-revision", revision),
         });
         loop {

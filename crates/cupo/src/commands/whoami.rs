@@ -47,8 +47,8 @@ sheet! {
 fn proof_cell(proof: v1::CallerProof) -> Cell {
     let (code, names) = match proof {
         v1::CallerProof::Unspecified => return Cell::Empty,
-        v1::CallerProof::Nothing => ("nothing", t!("cli-none-not-signed")),
-        v1::CallerProof::Word => ("word", t!("cli-self-declared-not-verified")),
+        v1::CallerProof::Nothing => ("nothing", t!("cli-not-signed-in")),
+        v1::CallerProof::Word => ("word", t!("cli-identity-unverified")),
         v1::CallerProof::Certificate => ("certificate", t!("cli-certificate")),
         v1::CallerProof::Token => ("token", t!("cli-session")),
     };

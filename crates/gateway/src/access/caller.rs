@@ -273,10 +273,7 @@ fn check_same_author(own_author: Author, specified: Option<Author>) -> Result<()
 /// Parses an author such as `desk:17`.
 fn parse_author_header(text: &str) -> Result<Author, FieldError> {
     Author::parse(&text.to_ascii_lowercase()).ok_or_else(|| {
-        FieldError::new(
-            "x-cupo-author",
-            Problem::InvalidIdentifier(t!("api-format-desk-17").into()),
-        )
+        FieldError::new("x-cupo-author", Problem::InvalidIdentifier(t!("api-author-format").into()))
     })
 }
 

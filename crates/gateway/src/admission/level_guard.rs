@@ -1,8 +1,9 @@
-//! Keeps a cluster below [`FeatureLevel::OLDEST_SERVED`] from serving its outdated rules, and raises
-//! it to that level.
+//! Keeps a cluster below [`FeatureLevel::OLDEST_SERVED`] from serving its outdated rules, and
+//! raises it to that level.
 
 use crate::errors::ApiError;
 use crate::limits::{LEVEL_RAISE_INTERVAL, LEVEL_RAISE_TIMEOUT};
+use api::v1::ErrorReason;
 use ledger::Rejection;
 use ledger::model::FeatureLevel;
 use replica::{Consistency, Instant, Replica};
@@ -31,8 +32,8 @@ pub(crate) async fn check_level_is_served(
     }
 
     // This node may not have applied the raise yet.
-    let view = Box::pin(replica.read(Consistency::Linearizable, deadline)).await?;
-    if view.level() < FeatureLevel::OLDEST_SERVED {
+    let view = Box::pin(replica.read(Consistency::Linearizable, deadline)).await;
+    if view.or(Err(ErrorReason::NotReady))?.level() < FeatureLevel::OLDEST_SERVED {
         return Err(Rejection::UpgradeUnfinished { level: FeatureLevel::OLDEST_SERVED }.into());
     }
     Ok(())

@@ -151,7 +151,7 @@ impl From<MembershipError> for ApiError {
             }
             MembershipError::Stopping => return ErrorReason::Stopping.into(),
             MembershipError::AlreadyInitialized => {
-                (Code::AlreadyExists, t!("api-cluster-already").into())
+                (Code::AlreadyExists, t!("api-already-initialized").into())
             }
             MembershipError::DuplicateMember { existing } => (
                 Code::AlreadyExists,
@@ -159,28 +159,28 @@ impl From<MembershipError> for ApiError {
             ),
             MembershipError::NotAMember { id } => (Code::NotFound, t!("api-node-not-member", id)),
             MembershipError::Unreachable { id, reason } => {
-                (Code::Unavailable, t!("api-node-not-respond", id, reason))
+                (Code::Unavailable, t!("api-node-unreachable", id, reason))
             }
             MembershipError::NodeIdMismatch { expected, found } => {
-                (Code::FailedPrecondition, t!("api-node-address-not", found, expected))
+                (Code::FailedPrecondition, t!("api-node-id-mismatch", found, expected))
             }
             MembershipError::OtherCluster { id } => {
-                (Code::FailedPrecondition, t!("api-node-belongs-another", id))
+                (Code::FailedPrecondition, t!("api-node-of-other-cluster", id))
             }
             MembershipError::ConfigMismatch { id } => {
-                (Code::FailedPrecondition, t!("api-node-different-cluster", id))
+                (Code::FailedPrecondition, t!("api-node-config-differs", id))
             }
             MembershipError::OutsideJurisdiction { id, found, allowed } => {
                 (Code::FailedPrecondition, t!("api-node-cluster-data-only", id, found, allowed))
             }
             MembershipError::VersionTooOld { id, known, in_force } => {
-                (Code::FailedPrecondition, t!("api-node-supports-feature", id, known, in_force))
+                (Code::FailedPrecondition, t!("api-node-level-too-low", id, known, in_force))
             }
             MembershipError::OtherIdentityKeys { id, version } => {
-                (Code::FailedPrecondition, t!("api-node-different-identity", version, id))
+                (Code::FailedPrecondition, t!("api-node-identity-key-differs", version, id))
             }
             MembershipError::InvalidMembers { reason } => {
-                (Code::InvalidArgument, t!("api-cannot-initialize-cluster", reason))
+                (Code::InvalidArgument, t!("api-invalid-members", reason))
             }
             MembershipError::QuorumAtRisk { voters, unavailable } => {
                 let needed = voters / 2 + 1;
@@ -205,7 +205,7 @@ impl From<MembershipError> for ApiError {
                 (Code::FailedPrecondition, t!("member-no-successor").into())
             }
             MembershipError::Incomplete { reason } => {
-                (Code::Unavailable, t!("api-change-not-complete", reason))
+                (Code::Unavailable, t!("api-membership-change-incomplete", reason))
             }
         };
         Self::invalid_membership(code, problem)

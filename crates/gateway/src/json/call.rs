@@ -172,7 +172,10 @@ fn check_headers(method: &Method, headers: &HeaderMap) -> Result<(), FieldError>
         return Err(FieldError::new(name, problem));
     }
     if headers.get_all("idempotency-key").iter().count() > 1 {
-        let problem = Problem::MalformedValue(t!("api-must-form", form = t!("api-given-once")));
+        let problem = Problem::MalformedValue(t!(
+            "api-expected-form",
+            form = t!("api-expected-single-value")
+        ));
         return Err(FieldError::new("Idempotency-Key", problem));
     }
     Ok(())
@@ -226,7 +229,7 @@ impl JsonRequest {
         } else if body.is_null() || body.as_object().is_some_and(serde_json::Map::is_empty) {
             DynamicMessage::new(descriptor.clone())
         } else {
-            let problem = Problem::MalformedValue(t!("api-body-not-read").into());
+            let problem = Problem::MalformedValue(t!("api-body-not-allowed").into());
             return Err(FieldError::new("body", problem).into());
         };
         read::set_from_query(&mut message, &body, decode_query_pairs(&query))?;
@@ -271,7 +274,7 @@ async fn read_whole_body(body: Body) -> Result<Bytes, ApiError> {
         if error.is::<LengthLimitError>() {
             return ApiError::message_too_large(JSON_BYTES_MAX);
         }
-        let truncated = t!("api-truncated-send-again");
+        let truncated = t!("api-body-truncated");
         FieldError::new("body", Problem::MalformedValue(truncated.into())).into()
     })
 }
@@ -287,7 +290,7 @@ fn parse_body(body: &[u8]) -> Result<Json, FieldError> {
         let texts = if error.is_data() {
             t!("api-repeated-key", line, column)
         } else {
-            t!("api-not-valid-json", line, column)
+            t!("api-invalid-json", line, column)
         };
         FieldError::new("body", Problem::MalformedValue(texts))
     })

@@ -72,7 +72,7 @@ const HEADERS_FIELD: &str = "headers";
 /// message, but with a different text.
 pub(super) fn headers_too_large(language: Language) -> Status {
     let max = HEADER_BYTES_MAX as usize;
-    let texts = t!("api-headers-exceed-bytes", max);
+    let texts = t!("api-headers-too-large", max);
     let general = ApiError::message_too_large(max).status(language);
     let mut details = general.get_error_details();
     details.add_bad_request_violation(HEADERS_FIELD, &texts.en);

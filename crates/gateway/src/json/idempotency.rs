@@ -99,7 +99,8 @@ fn strip_quotes(header: &[u8]) -> Result<&[u8], FieldError> {
     if (1..=IDEMPOTENCY_KEY_BYTES_MAX).contains(&key.len()) {
         return Ok(key);
     }
-    let texts = t!("api-must-1-bytes", idempotency_key_bytes_max = IDEMPOTENCY_KEY_BYTES_MAX);
+    let texts =
+        t!("api-idempotency-key-length", idempotency_key_bytes_max = IDEMPOTENCY_KEY_BYTES_MAX);
     Err(FieldError::new("Idempotency-Key", Problem::MalformedValue(texts)))
 }
 

@@ -260,7 +260,7 @@ fn headers_fit(request: &Request<Body>) -> bool {
 const PATH_CHARS_IN_ERROR_MAX: usize = 128;
 
 fn index_text(language: Language) -> &'static str {
-    t!(language, "api-cupo-available-beds")
+    t!(language, "api-description")
 }
 
 fn request_language(request: &Request<Body>) -> Language {

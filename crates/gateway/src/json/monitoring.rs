@@ -3,7 +3,7 @@
 use super::{error, text_response};
 use crate::connections::accept_connections;
 use crate::limits::METRICS_CONNECTIONS_MAX;
-use crate::node_metrics;
+use crate::node_status::metrics;
 use crate::state::GatewayState;
 use api::v1::GetMetricsRequest;
 use api::v1::health_service_client::HealthServiceClient;
@@ -76,7 +76,7 @@ async fn respond(
         return response;
     }
     if path == METRICS_PATH {
-        return metrics_response(node_metrics::render(gateway).await);
+        return metrics_response(metrics::render(gateway).await);
     }
     let not_found = || text_response(StatusCode::NOT_FOUND, "use /metrics, /livez or /readyz\n");
     probe_response(gateway, path).unwrap_or_else(not_found)

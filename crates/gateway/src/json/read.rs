@@ -17,27 +17,27 @@ use std::collections::{BTreeSet, HashMap};
 /// The description of a valid value (in Spanish and English) that a parse error shows.
 type ExpectedForm = Message;
 
-const EXPECTED_OBJECT: ExpectedForm = t!("api-object-braces");
-const EXPECTED_LIST: ExpectedForm = t!("api-list-brackets");
-const EXPECTED_TEXT: ExpectedForm = t!("api-string-quotes");
-const EXPECTED_BOOLEAN: ExpectedForm = t!("api-true-false");
+const EXPECTED_OBJECT: ExpectedForm = t!("api-expected-object");
+const EXPECTED_LIST: ExpectedForm = t!("api-expected-list");
+const EXPECTED_TEXT: ExpectedForm = t!("api-expected-string");
+const EXPECTED_BOOLEAN: ExpectedForm = t!("api-expected-boolean");
 const EXPECTED_NUMBER: ExpectedForm = t!("api-number");
-const EXPECTED_INTEGER: ExpectedForm = t!("api-whole-number-within-range");
-const EXPECTED_ENUM_VALUE: ExpectedForm = t!("api-values-openapi-json-lists");
-const EXPECTED_UUID: ExpectedForm = t!("api-uuid-3f2c1a5e-0b7d-4c1e");
-const EXPECTED_BASE64: ExpectedForm = t!("api-bytes-base64");
-const EXPECTED_TIME: ExpectedForm = t!("api-time-2026-04-13t09");
-const EXPECTED_UTC_OFFSET: ExpectedForm = t!("api-time-offset-utc-2026");
-const EXPECTED_DURATION: ExpectedForm = t!("api-duration-seconds-1-5s");
+const EXPECTED_INTEGER: ExpectedForm = t!("api-expected-integer");
+const EXPECTED_ENUM_VALUE: ExpectedForm = t!("api-expected-enum-value");
+const EXPECTED_UUID: ExpectedForm = t!("api-expected-uuid");
+const EXPECTED_BASE64: ExpectedForm = t!("api-expected-base64");
+const EXPECTED_TIME: ExpectedForm = t!("api-expected-timestamp");
+const EXPECTED_UTC_OFFSET: ExpectedForm = t!("api-expected-time-with-offset");
+const EXPECTED_DURATION: ExpectedForm = t!("api-expected-duration");
 const EXPECTED_ONEOF: ExpectedForm = t!("api-only-set-group-mutually");
-const EXPECTED_KNOWN_FIELD: ExpectedForm = t!("api-field-request-see-openapi");
+const EXPECTED_KNOWN_FIELD: ExpectedForm = t!("api-expected-known-field");
 const EXPECTED_SIMPLE_FIELD: ExpectedForm = t!("api-simple-field");
-const EXPECTED_ONCE: ExpectedForm = t!("api-given-once");
+const EXPECTED_ONCE: ExpectedForm = t!("api-expected-single-value");
 const SAME_AS_PATH_OR_HEADER: ExpectedForm = t!("api-same-path-header-omitted");
 
 /// Returns the error for an invalid value. Callers prepend the field name.
 fn invalid(form: ExpectedForm) -> FieldError {
-    FieldError::new("", Problem::MalformedValue(t!("api-must-form", form)))
+    FieldError::new("", Problem::MalformedValue(t!("api-expected-form", form)))
 }
 
 /// Prepends a field name or index to an error's path.

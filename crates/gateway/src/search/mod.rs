@@ -292,7 +292,7 @@ fn same_day_services(
     if actual > SAME_DAY_VISITS_MAX {
         return Err(invalid(Problem::TooManyItems { actual, max: SAME_DAY_VISITS_MAX }));
     } else if actual > 0 && (!in_person || input.view() == CandidateView::Basic) {
-        let texts = t!("api-applies-only-person").into();
+        let texts = t!("api-only-in-person").into();
         return Err(invalid(Problem::Inconsistent(texts)));
     }
     let kind =

@@ -1,11 +1,11 @@
 //! The backup service: the progress and contents of continuous backups, and a restore's worklist.
 
-use super::recovery;
 use crate::admission::CallContext;
 use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
 use crate::limits::{BACKUP_LAG_SECONDS_MAX, PAGE_SIZE_MAX};
 use crate::pagination;
+use crate::recovery;
 use crate::state::GatewayState;
 use api::time::timestamp;
 use api::v1::backup_service_server::BackupService;

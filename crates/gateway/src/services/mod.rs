@@ -1,5 +1,8 @@
-//! The gRPC services, one module each: they convert requests to operations and reads, and results
+//! The gRPC services, one handler each: they convert requests to operations and reads, and results
 //! to messages.
+//!
+//! No handler imports another. What several need is in a module of the crate that is named for its
+//! subject, such as `patients` or `needs`.
 
 /// Defines unary methods that delegate to a function of the gateway state, the call context and the
 /// request (by value or reference).
@@ -25,69 +28,55 @@ macro_rules! unary {
 }
 
 mod access;
-mod accesses;
 mod accounts;
-mod appointments;
 mod audit;
 mod backups;
-mod booking;
-mod calendars;
+mod bookings;
 mod capacity;
-mod care;
 mod catalogue;
 mod changes;
+mod clinics;
 mod cluster;
 mod consents;
-mod counts;
-mod deaths;
 mod debug;
 mod details;
-mod diversion;
-mod envelopes;
+mod documents;
+mod duplicates;
 mod health;
 mod incidents;
-mod key_rotation;
-mod locations;
+mod medicines;
 mod messages;
-mod needs;
-mod node_settings;
 mod occupancy;
 mod offline;
-mod patient_zone;
 mod people;
 mod policies;
-mod recovery;
 mod referrals;
 mod regulation;
 mod reports;
-mod representatives;
-mod schedules;
-mod sessions;
-mod sign_in;
+mod settings;
 mod staff;
-pub(crate) mod store_probes;
-mod teleconsultations;
+mod studies;
 mod transfers;
-mod verify;
 
 pub(crate) use access::AccessHandler;
 pub(crate) use accounts::AccountHandler;
 pub(crate) use audit::AuditHandler;
 pub(crate) use backups::BackupHandler;
-pub(crate) use booking::BookingHandler;
-pub(crate) use booking::clinic::ClinicHandler;
+pub(crate) use bookings::BookingHandler;
 pub(crate) use capacity::CapacityHandler;
-pub(crate) use care::CareHandler;
 pub(crate) use catalogue::CatalogueHandler;
 pub(crate) use changes::ChangeHandler;
+pub(crate) use clinics::ClinicHandler;
 pub(crate) use cluster::ClusterHandler;
 pub(crate) use consents::ConsentHandler;
 pub(crate) use debug::DebugHandler;
-pub(crate) use details::{DetailsHandler, DuplicateHandler};
+pub(crate) use details::DetailsHandler;
+pub(crate) use documents::DocumentHandler;
+pub(crate) use duplicates::DuplicateHandler;
 pub(crate) use health::HealthHandler;
 pub(crate) use incidents::IncidentHandler;
-pub(crate) use messages::{Callbacks, Messages};
-pub(crate) use node_settings::SettingsHandler;
+pub(crate) use medicines::MedicineHandler;
+pub(crate) use messages::MessageHandler;
 pub(crate) use occupancy::OccupancyHandler;
 pub(crate) use offline::OfflineHandler;
 pub(crate) use people::PeopleHandler;
@@ -95,5 +84,7 @@ pub(crate) use policies::PolicyHandler;
 pub(crate) use referrals::ReferralHandler;
 pub(crate) use regulation::RegulationHandler;
 pub(crate) use reports::ReportHandler;
+pub(crate) use settings::SettingsHandler;
 pub(crate) use staff::StaffHandler;
+pub(crate) use studies::StudyHandler;
 pub(crate) use transfers::TransferHandler;

@@ -1,16 +1,13 @@
 //! The policy service: the policy, judicial orders, and emergencies that still need a
 //! justification.
 
-use super::catalogue::encode_page_token;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::limits::PAGE_SIZE_MAX;
-use crate::pagination;
 use crate::state::GatewayState;
 use api::convert::{person, policy};
-use api::{FieldError, InputError, Problem, free_text, v1};
-use ledger::model::{Author, JustificationId, OrderId, PersonId, PolicyVersion, Role};
-use ledger::operations::{CountersignOrder, EndOrder, EnterOrder, Justify, PutPolicy};
+use api::{FieldError, Problem, free_text, v1};
+use ledger::model::{JustificationId, OrderId, PolicyVersion, Role};
+use ledger::operations::{CountersignOrder, EndOrder, EnterOrder, Justify};
 use ledger::{Done, Operation, Rejection, View};
 use std::sync::Arc;
 use tonic::{Request, Response, Status};
@@ -67,26 +64,12 @@ impl PolicyService for PolicyHandler {
     }
 }
 
-pub(super) fn put_operation(
-    view: &View,
-    input: &v1::PutPolicyRequest,
-) -> Result<Operation, InputError> {
-    let mut requested = input.policy.clone();
-    if let Some(requested) = &mut requested {
-        let active = policy::active_message(view);
-        policy::keep_omitted_limits(requested, active.as_ref());
-    }
-    let policy = policy::read(requested.as_ref())?;
-    let replaces = input.policy_version.map(PolicyVersion);
-    Ok(Operation::PutPolicy(PutPolicy { replaces, policy }))
-}
-
 async fn put_policy(
     gateway: &GatewayState,
     call: &CallContext,
     input: &v1::PutPolicyRequest,
 ) -> Result<v1::PutPolicyResponse, ApiError> {
-    let changed = gateway.change(call, input, put_operation).await?;
+    let changed = gateway.change(call, input, policy::parse_put).await?;
     let Done::Policy(PolicyVersion(version)) = changed.done else {
         return Err(Rejection::Internal.into());
     };
@@ -185,30 +168,4 @@ async fn list_justifications(
     let page = gateway.numbered_page(call, author, size, token, "justifications", owed).await?;
     let (justifications, next_page_token, revision) = page;
     Ok(v1::ListJustificationsResponse { justifications, next_page_token, revision })
-}
-
-/// A page of records, and the number at which the next page starts. Each record is paired with the
-/// person whose data it discloses, if any, so that the read can be audited.
-type Page<T> = (Vec<(Option<PersonId>, T)>, Option<u64>);
-
-impl GatewayState {
-    /// Returns a page of sequentially numbered records, after journalling which people it
-    /// discloses.
-    pub(super) async fn numbered_page<T>(
-        &self,
-        call: &CallContext,
-        author: Author,
-        size: i32,
-        token: &str,
-        list: &str,
-        read: impl Fn(&View, u64, usize) -> Page<T>,
-    ) -> Result<(Vec<T>, String, u64), ApiError> {
-        let size = pagination::page_size(size, PAGE_SIZE_MAX)?;
-        let filter = pagination::filter_fingerprint(&list.to_owned());
-        let (view, from) = self.page_view_and_start(call, token, filter, None).await?;
-        let (page, next) = read(&view, from, size);
-        let (disclosed, page): (Vec<_>, Vec<T>) = page.into_iter().unzip();
-        self.record_people_read(call, disclosed.into_iter().flatten(), author).await?;
-        Ok((page, encode_page_token(&view, next, filter), view.revision().0))
-    }
 }

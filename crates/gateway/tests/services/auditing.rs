@@ -1,5 +1,6 @@
 //! The audit service: tree heads, proofs, exports and event streams.
 
+use crate::authorization::by_auditor;
 use crate::world::{World, book, reason, ward};
 use api::v1;
 use api::v1::audit_service_client::AuditServiceClient;
@@ -41,7 +42,8 @@ async fn set_up() -> (World, AuditServiceClient<Channel>) {
 
 /// Books a bed for a person and returns the revision.
 async fn book_bed_for(world: &World, clues: &str, person: u8) -> u64 {
-    let request = v1::BookRequest { person: vec![person; 16].into(), ..book(&ward(clues)) };
+    let request =
+        v1::BookRequest { person: vec![person; 16].into(), another: true, ..book(&ward(clues)) };
     let granted = world.booking().await.book(request).await.expect("book a bed");
     granted.into_inner().revision
 }
@@ -89,7 +91,8 @@ async fn export_verifies_and_is_limited_to_allowed_jurisdictions() {
     wait_for_head(&mut auditor, revision).await;
     for first in [0, 2, revision] {
         let request = v1::ExportRequest { first, last: revision, jurisdiction: "MX".to_owned() };
-        let mut chunks = auditor.export(request).await.expect("open the export").into_inner();
+        let mut chunks =
+            auditor.export(by_auditor(request)).await.expect("open the export").into_inner();
         let mut file = Vec::new();
         while let Some(chunk) = chunks.message().await.expect("the stream has no error") {
             file.extend_from_slice(&chunk.content);
@@ -102,7 +105,11 @@ async fn export_verifies_and_is_limited_to_allowed_jurisdictions() {
         let request =
             v1::ExportRequest { jurisdiction: jurisdiction.to_owned(), ..Default::default() };
         assert_eq!(
-            auditor.export(request).await.expect_err("the jurisdiction is not allowed").code(),
+            auditor
+                .export(by_auditor(request))
+                .await
+                .expect_err("the jurisdiction is not allowed")
+                .code(),
             code
         );
     }
@@ -119,8 +126,11 @@ async fn event_stream_follows_and_filters() {
         facility: format!("facilities/{OTHER_HOSPITAL}"),
         ..Default::default()
     };
-    let mut person =
-        auditor.tail_events(follow(of_person)).await.expect("open the stream").into_inner();
+    let mut person = auditor
+        .tail_events(by_auditor(follow(of_person)))
+        .await
+        .expect("open the stream")
+        .into_inner();
     let mut next = async || loop {
         let received = person
             .message()
@@ -137,7 +147,7 @@ async fn event_stream_follows_and_filters() {
     assert_eq!(next().await, [again]);
     wait_for_head(&mut auditor, again).await;
     let mut facility_stream =
-        auditor.tail_events(of_facility).await.expect("open the stream").into_inner();
+        auditor.tail_events(by_auditor(of_facility)).await.expect("open the stream").into_inner();
     let mut events = Vec::new();
     while let Some(received) = facility_stream.message().await.expect("the stream has no error") {
         events.extend(received.events);

@@ -26,6 +26,11 @@ pub fn with_headers<T>(headers: &[(&'static str, &str)], message: T) -> Request<
     request
 }
 
+/// Wraps a message in a request from an auditor.
+pub fn by_auditor<T>(message: T) -> Request<T> {
+    with_headers(&[("x-cupo-author", "auditor:1")], message)
+}
+
 /// Starts a node with a hospital and one registered person.
 async fn set_up() -> (World, Uuid) {
     let keys = crate::people::registry::keys(1);

@@ -168,7 +168,7 @@ async fn calls_and_streams_are_limited_but_health_is_not() {
     health.check(request).await.expect("health checks bypass admission");
 
     let settings = Settings { streams_max: 0, ..Settings::default() };
-    let world = World::uninitialized(1, settings).await;
+    let world = World::with_settings(1, settings).await;
     let full = world.cluster().await.watch(v1::WatchRequest::default()).await;
     assert_eq!(reason(&full.expect_err("the stream limit is zero")), "TOO_MANY_OPEN_STREAMS");
 }

@@ -117,6 +117,7 @@ async fn open_screen(world: &World) {
 }
 
 #[tokio::test]
+#[ignore = "suite: stress"]
 async fn heartbeats_keep_a_hospital_online_while_its_screen_sleeps() {
     let (world, mut stream) = streaming_hospital().await;
     open_screen(&world).await;

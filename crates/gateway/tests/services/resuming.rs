@@ -1,6 +1,7 @@
 //! Cuts every resumable stream after each of its messages, and resumes it from the last revision
 //! that it gave. The client must end up knowing all that there is to know.
 
+use crate::authorization::by_auditor;
 use crate::world::{World, book, hospital, request_id, ward};
 use api::v1::audit_service_client::AuditServiceClient;
 use api::v1::event::Happening;
@@ -104,7 +105,9 @@ async fn open(world: &World, rpc: Rpc, after: Option<u64>) -> BoxStream<'static,
         Rpc::TailEvents => {
             let first = after.map_or(0, |revision| revision + 1);
             let request = v1::TailEventsRequest { first, follow: true, ..Default::default() };
-            let opened = AuditServiceClient::new(world.channel(0).await).tail_events(request).await;
+            let opened = AuditServiceClient::new(world.channel(0).await)
+                .tail_events(by_auditor(request))
+                .await;
             read(opened, |response| Received::events(response.events, response.revision))
         }
     }
@@ -217,25 +220,4 @@ async fn event_streams_lose_no_booking_at_any_cut() {
         let earlier = vec![book_bed(&world).await, book_bed(&world).await];
         check_every_cut(&world, rpc, Some(start), earlier).await;
     }
-}
-
-#[tokio::test]
-async fn released_agent_gets_the_revision_of_its_list_in_opened() {
-    let world = set_up().await;
-    let first = v1::StreamCapacityRequest {
-        facility: format!("facilities/{HOSPITAL}"),
-        stream_id: request_id(),
-        ..Default::default()
-    };
-    let mut request = tonic::Request::new(stream::iter([first]));
-    request.metadata_mut().insert("x-request-id", request_id().parse().expect("it is ASCII"));
-    let opened = world.capacity().await.stream_capacity(request).await;
-
-    let revisions = read(opened, |response| match response.message {
-        Some(stream_capacity_response::Message::Opened(opened)) => Received::only(opened.revision),
-        Some(stream_capacity_response::Message::Live(live)) => Received::only(live.revision),
-        _ => Received::default(),
-    });
-    let revisions: Vec<_> = revisions.take(2).map(|it| it.revision).collect().await;
-    assert!(revisions[0] > 0 && revisions[0] == revisions[1], "{revisions:?}");
 }

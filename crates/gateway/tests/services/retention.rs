@@ -1,5 +1,6 @@
 //! Requests for pruned journal entries are rejected, with the first retained revision in the error.
 
+use crate::authorization::by_auditor;
 use crate::world::{World, reason, serve, settings};
 use api::v1;
 use api::v1::audit_service_client::AuditServiceClient;
@@ -153,8 +154,8 @@ async fn pruned_revisions_are_rejected_and_the_rest_verify() {
         let export = v1::ExportRequest { first, last: 0, jurisdiction: mx() };
         let head = v1::GetHeadRequest { revision: Some(first) };
         let mut errors = vec![
-            ("tail", auditor.tail_events(tail).await.err()),
-            ("export", auditor.export(export).await.err()),
+            ("tail", auditor.tail_events(by_auditor(tail)).await.err()),
+            ("export", auditor.export(by_auditor(export)).await.err()),
             ("prove", auditor.prove(prove(first, None)).await.err()),
         ];
         if first == 1 {
@@ -175,12 +176,14 @@ async fn pruned_revisions_are_rejected_and_the_rest_verify() {
     }
     auditor.prove(prove(first_retained, None)).await.expect("the revision is retained");
     let tail = v1::TailEventsRequest::default();
-    let mut events = auditor.tail_events(tail).await.expect("open the stream").into_inner();
+    let mut events =
+        auditor.tail_events(by_auditor(tail)).await.expect("open the stream").into_inner();
     let response =
         events.message().await.expect("the stream has no error").expect("there are events");
     assert_eq!(response.events[0].revision, first_retained);
     let export = v1::ExportRequest { first: 0, last: 0, jurisdiction: mx() };
-    let mut chunks = auditor.export(export).await.expect("open the export").into_inner();
+    let mut chunks =
+        auditor.export(by_auditor(export)).await.expect("open the export").into_inner();
     let mut file = Vec::new();
     while let Some(chunk) = chunks.message().await.expect("the stream has no error") {
         file.extend_from_slice(&chunk.content);

@@ -106,5 +106,5 @@ async fn watch_resumes_without_gaps_and_rejects_future_revisions() {
         .expect("the stream is still open")
         .message;
     let Some(Anything::Events(events)) = message else { panic!("expected events") };
-    assert_eq!(event_kinds(&events), ["KIND_INSTITUTION_PUT"]);
+    assert_eq!(event_kinds(&events), ["KIND_LEVEL_RAISED"]);
 }

@@ -22,7 +22,7 @@ backup-credentials-unavailable = the store's credentials cannot be obtained: { $
 backup-credentials-not-issued = the response from credentials_url has no access key
 backup-task-path-invalid = it has no path, and { $variable } does not start with "/"; correct that variable, or give the full URL
 backup-source-unknown = "{ $source }" is unknown; use file, web-identity, container or instance
-backup-source-requires = it is empty, and credentials_source = "{ $source }" requires it
+backup-credentials-missing = it is empty, and credentials_source = "{ $source }" requires it
 backup-source-has-no-url = credentials_source = "file" does not use it; remove it, or choose another source
 backup-size-missing = the store's response does not give the object's size
 backup-not-configured = continuous backups are not configured

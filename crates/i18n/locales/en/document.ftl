@@ -10,7 +10,7 @@ document-wards-free-beds = wards with free beds
 document-full = full
 # Follows a number of wards in the heading of the printed bed list.
 document-not-reporting = not reporting
-document-red-orange = Red and orange triage: send the patient to the nearest facility that can treat them, of any institution (LGS, art. 55); notify it by phone before leaving; it does not need to accept. All others: call and confirm before sending the patient. This list goes out of date: the receiving facility's answer is what counts. An asterisk marks an old report.
+document-emergency-instructions = Red and orange triage: send the patient to the nearest facility that can treat them, of any institution (LGS, art. 55); notify it by phone before leaving; it does not need to accept. All others: call and confirm before sending the patient. This list goes out of date: the receiving facility's answer is what counts. An asterisk marks an old report.
 document-no-available-beds = There are no available beds.
 document-patients-sent-phone = Transfers arranged by phone: enter them in cupo as soon as the network is back
 document-free = Free
@@ -25,9 +25,9 @@ document-last-report = Last report
 document-time = Time
 # Column of the blank transfer log: the triage colour.
 document-colour = Colour
-document-age-sex = Age and sex
+document-age-and-sex = Age and sex
 document-clues = From (CLUES)
-document-clues-ward = To (CLUES and ward)
+document-destination = To (CLUES and ward)
 document-accepted = Accepted by
 document-legal-basis = Legal basis
 # Column of the blank transfer log, marked once the transfer is entered in cupo.

@@ -1,6 +1,6 @@
 ### Help of `cupo facility`.
 
-help-facility-current-former = The facility's current or former CLUES
+help-facility-any-clues = The facility's current or former CLUES
 help-facility-secret-key = The facility's secret key
 
 help-facility-import = Import a sheet of hospitals and their services, or the CLUES catalogue as published

@@ -1,7 +1,7 @@
 ### Command-line help.
 
-help-find-book-beds = Find and book beds, appointments and teleconsultations in public hospitals
-help-exit-codes-0-success =
+help-program-about = Find and book beds, appointments and teleconsultations in public hospitals
+help-exit-codes =
     Exit codes:
       0  success
       1  other failure
@@ -32,30 +32,30 @@ help-group-everyone = All users
 help-node-id = The node's ID
 help-service-code = The service's code
 help-expected-revision = Fail if the record has changed since this revision
-help-only-state-first-two = Only in this state, by the first two letters of the CLUES (OC)
-help-only-institution-imb = Only for this institution (IMB); may be repeated
-help-clues-referring-facility = CLUES of the referring facility
-help-kind-care = The kind of care
-help-places-order-preference = Places in order of preference, as `place find` shows them
-help-patient-number-uuid-never = The patient's number (UUID), never their CURP
-help-how-long-bed-reserved = How long the bed is reserved for the patient, in seconds, up to 604800 [default: 4 hours]
-help-only-person = Only for this person
-help-only-facility = Only for this facility
+help-state-filter = Only in this state, by the first two letters of the CLUES (OC)
+help-institution-filter = Only for this institution (IMB); may be repeated
+help-origin-clues = CLUES of the referring facility
+help-kind-of-care = The kind of care
+help-candidate-places = Places in order of preference, as `place find` shows them
+help-patient-number = The patient's number (UUID), never their CURP
+help-reservation-seconds = How long the bed is reserved for the patient, in seconds, up to 604800 [default: 4 hours]
+help-person-filter = Only for this person
+help-only-this-facility = Only for this facility
 help-triage-level = Triage level: red, orange, yellow, green or blue
 help-person-number = The person's number
 help-secret-key-file = The secret key's file
 help-file-cupo1-text = File with the credential's text (CUPO1); - for stdin
 help-output-file = The output file
-help-new-output-file-readable = The new output file, readable by its owner only
+help-private-output-file = The new output file, readable by its owner only
 help-order-number = The judicial order's number
 help-encrypted-envelope = The encrypted envelope; - for stdin
 help-start-after-revision = Start after this revision
-help-start-revision-default = Start at this revision [default: the oldest retained]
+help-start-revision = Start at this revision [default: the oldest retained]
 help-revision = The revision
 help-file = The file
-help-country-where-stored = The country where it will be stored: two letters of ISO 3166-1
-help-environment-variables-take = Environment variables (they take precedence over files; __ stands for a dot)
-help-triage-findings-toml = Triage findings, in TOML; - for stdin
+help-storage-jurisdiction = The country where it will be stored: two letters of ISO 3166-1
+help-environment-variables = Environment variables (they take precedence over files; __ stands for a dot)
+help-triage-findings = Triage findings, in TOML; - for stdin
 help-declare-overcapacity-no = If no place is free, book over capacity for this reason; do not include personal names
 
 help-demo-number-facilities = Number of facilities

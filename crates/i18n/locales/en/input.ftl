@@ -1,6 +1,6 @@
 ### Errors in values that people type.
 
-input-counts-not-add-up = the counts do not add up to the total number of beds; check them
+input-counts-do-not-add-up = the counts do not add up to the total number of beds; check them
 # Follows "N of M free beds are offered:".
 input-total-shows-others = according to the total number of beds, the other free beds are unusable
 # Follows "N of M free beds are offered:".
@@ -22,68 +22,68 @@ input-no-ward-of-any-kind = no ward of the hospital matches these kinds of beds;
 # Joins alternatives in a list.
 input-or = { " " }or{ " " }
 input-text-could-choices = `{ $text }` could be { $choices }
-input-must-parent-guardian = the kind of representative must be parent, guardian or helper
-input-purpose-must-availability = the purpose must be availability, booking, teleconsultation, referral-documents, prescription or records
-input-action-must-hold-book = the action must be hold, book, receive or disclose
-input-legal-basis-must-consent = the legal basis must be consent, judicial-order, emergency, consent-request or kept
-input-triage-level-must-red = the triage level must be red, orange, yellow, green or blue
-input-level-must-first-second = the level must be first, second or third
-input-sex-must-female-male = the sex must be female or male
+input-invalid-representative-kind = the kind of representative must be parent, guardian or helper
+input-invalid-purpose = the purpose must be availability, booking, teleconsultation, referral-documents, prescription or records
+input-invalid-action = the action must be hold, book, receive or disclose
+input-invalid-legal-basis = the legal basis must be consent, judicial-order, emergency, consent-request or kept
+input-invalid-triage-level = the triage level must be red, orange, yellow, green or blue
+input-invalid-level = the level must be first, second or third
+input-invalid-sex = the sex must be female or male
 input-visit-type-invalid = the visit type must be first-visit, follow-up or results
-input-channel-must-app-counter = the channel must be app, counter, kiosk, telephone or paper
-input-must-keep-release = the decision about the booking must be keep or release
+input-invalid-channel = the channel must be app, counter, kiosk, telephone or paper
+input-invalid-booking-decision = the decision about the booking must be keep or release
 input-consent-term = the term must be booking, care or visit:TIME, with the date or time at which the visit ends
-input-role-must-desk-facility = the role must be desk, facility, citizen, operator or auditor
-input-coverage-must-active = the coverage must be active or suspended
-input-stage-must-requested = the stage must be requested, searching, offered, accepted, transport-arranged, departed, arrived, admitted, return-owed, returned or closed
-input-stage-must-transport = the stage must be transport-arranged, departed or admitted
-input-close-reason-must = the close reason must be withdrawn, died, improved or taken-elsewhere
-input-reason-must-not-needed = the reason must be not-needed, followed-here, declined, origin-unable, died or other
-input-reason-must-no-bed = the reason must be no-bed, no-staff, no-specialist, no-equipment, isolation, needs-higher-level, does-not-meet-criteria or other
-input-reason-must-life-danger = the reason must be life-in-danger, unable-to-consent, none-nearer, own-institution-full or declared-in-error
-input-institution-code-three = an institution code has three letters, such as IMS
+input-invalid-role = the role must be desk, facility, citizen, operator or auditor
+input-invalid-coverage = the coverage must be active or suspended
+input-invalid-stage = the stage must be requested, searching, offered, accepted, transport-arranged, departed, arrived, admitted, return-owed, returned or closed
+input-invalid-next-stage = the stage must be transport-arranged, departed or admitted
+input-invalid-close-reason = the close reason must be withdrawn, died, improved or taken-elsewhere
+input-invalid-no-return-reason = the reason must be not-needed, followed-here, declined, origin-unable, died or other
+input-invalid-decline-reason = the reason must be no-bed, no-staff, no-specialist, no-equipment, isolation, needs-higher-level, does-not-meet-criteria or other
+input-invalid-justification = the reason must be life-in-danger, unable-to-consent, none-nearer, own-institution-full or declared-in-error
+input-invalid-institution-code = an institution code has three letters, such as IMS
 
 # Follows the name of the column whose cell is invalid.
-input-missing-enter-0 = is missing; enter 0 if there are none
+input-count-missing = is missing; enter 0 if there are none
 # Follows the name of the column whose cell is invalid.
 input-unusable-beds-exceed-total = there are more blocked, surge and closed beds than beds in total; count each empty one as free too
-input-missing-specify-how = is missing: specify how many of the free beds can take a patient, since some are blocked, closed or surge beds
+input-usable-count-missing = is missing: specify how many of the free beds can take a patient, since some are blocked, closed or surge beds
 input-field-problem = { $field }: { $problem }
 # Said of a row of a bed report, after its line number.
-input-no-counts-skipped = has no counts and is skipped
-input-same-service-line = the same service is on line { $line }
-input-before-cannot-combined = `as-before` cannot be combined with numbers: leave the other counts empty, or fill them all in
+input-row-without-counts = has no counts and is skipped
+input-duplicate-service = the same service is on line { $line }
+input-as-before-with-counts = `as-before` cannot be combined with numbers: leave the other counts empty, or fill them all in
 # Follows the name of the column whose cell is invalid.
-input-must-number-beds-before = must be a number of beds, or `as-before` if nothing has changed
+input-invalid-bed-count = must be a number of beds, or `as-before` if nothing has changed
 # Follows the name of the column whose cell is invalid.
-input-merged-row-above = is merged with the row above; give each service its own count
-input-table-date-but-no = the table has a date but no time, so the count is dated now; add the column `counted`
+input-merged-count-cell = is merged with the row above; give each service its own count
+input-date-without-time = the table has a date but no time, so the count is dated now; add the column `counted`
 # Follows the name of the column whose cell is invalid.
-input-missing-specify-column = is missing; specify it in this column, or in the command for all rows
+input-column-or-option-missing = is missing; specify it in this column, or in the command for all rows
 # Follows the name of the column whose cell is invalid.
-input-must-service-code-name = must be a service's code or name
-input-facility-no-ward = that facility has no such ward; see cupo ward list CLUES
+input-invalid-service = must be a service's code or name
+input-unknown-ward = that facility has no such ward; see cupo ward list CLUES
 input-column-detail = { $column }: { $detail }
 
-input-write-date-2026-11 = write the date as 2026-11-22
+input-invalid-date = write the date as 2026-11-22
 # Follows the name of the column whose cell is invalid.
-input-looks-like-serial-number = looks like the serial number of a date; format the cell as a date, or write 2026-11-22
+input-date-is-serial-number = looks like the serial number of a date; format the cell as a date, or write 2026-11-22
 input-location-inexact = that does not identify one postcode or municipality
-input-location-write-one-of = that does not identify one postcode or municipality; you may mean: { $names }
+input-ambiguous-location = that does not identify one postcode or municipality; you may mean: { $names }
 input-location-unknown = location not found; write a five-digit postcode, such as 06700, or a municipality and its state
-input-date-not-fall-weekday = that date does not fall on that weekday; correct one of them
+input-weekday-mismatch = that date does not fall on that weekday; correct one of them
 
-input-period-written-2027-03 = a period is written "2027-03-25 to 2027-03-26", from the first day to the last
+input-invalid-period = a period is written "2027-03-25 to 2027-03-26", from the first day to the last
 
-input-no-column-source = there is no column `source`; { $source } is recorded as the source
-input-day-already-another-line = this day is already on another line
-input-most-days-allowed = at most { $holidays_max } days are allowed; remove past ones
+input-source-column-missing = there is no column `source`; { $source } is recorded as the source
+input-duplicate-day = this day is already on another line
+input-too-many-holidays = at most { $holidays_max } days are allowed; remove past ones
 
-input-specify-morning-until-12 = specify morning (until 12:00), afternoon (12:00-19:00), evening (from 19:00), or a range like 8:00-12:30
-input-weekday-must-monday = the weekday must be monday, tuesday, …
+input-invalid-part-of-day = specify morning (until 12:00), afternoon (12:00-19:00), evening (from 19:00), or a range like 8:00-12:30
+input-invalid-weekday = the weekday must be monday, tuesday, …
 
 input-reason-too-long = the reason can have up to { $max } characters; shorten it
-input-specify-urgency-triage = specify the urgency by its triage colour: red, orange, yellow, green or blue
+input-invalid-urgency = specify the urgency by its triage colour: red, orange, yellow, green or blue
 input-labour-bed-for-male = a labour bed does not fit a male patient; correct the sex or the type of bed
 input-specify-one-age-and-sex = specify one age and one sex that do not contradict each other
 input-triage-which = the text says both { $one } and { $other }. Which is the triage level? Choose the colour
@@ -104,56 +104,56 @@ input-age-too-high = the age must be { $max } years or less
 input-age-invalid = the age must be whole years from 0 to { $max }, adult or paediatric
 input-age-outside-group = adult care admits patients from age { $min }, and paediatric care those under { $adult }; correct the age or remove the age group
 
-input-file-not-valid-policy = the file is not a valid policy
-input-compare-output = compare the file with the output of: cupo policy sample
+input-invalid-policy = the file is not a valid policy
+input-invalid-policy-remedy = compare the file with the output of: cupo policy sample
 
-input-read-service = `{ $wanted }` is read as the service { $code }
+input-service-read-as = `{ $wanted }` is read as the service { $code }
 
-input-write-time-9-00 = write the time as 9:00, 14:30 or 2:30 pm
-input-write-hours-8-00 = write the hours as "8:00 to 14:00", one range per row
+input-invalid-shift-time = write the time as 9:00, 14:30 or 2:30 pm
+input-invalid-hours = write the hours as "8:00 to 14:00", one range per row
 input-afternoon-night = the time could be a.m. or p.m.; write it like 14:00 or 02:00 (in a workbook, as text: '02:00)
 input-shift-length-ambiguous = this could be 12 or 24 hours; write the end like 20:00 or 08:00 (in a workbook, as text: '08:00)
 
-input-weeks-month-1-2 = the weeks of a month are 1, 2, 3, 4 and `last`, separated by commas
+input-invalid-month-weeks = the weeks of a month are 1, 2, 3, 4 and `last`, separated by commas
 input-no-shifts = there are no shifts; enter one per row
-input-field-problem-2 = { $field }: { $problem }
+input-problem-in-field = { $field }: { $problem }
 # Follows the name of the column whose cell is invalid.
 input-differs-columns = does not match the columns `from` and `to`; enter the hours either here or in those columns
 # Follows the name of the column whose cell is invalid.
-input-must-yes-no = must be yes or no
+input-expected-yes-or-no = must be yes or no
 
-input-specify-state-name-inegi = specify a state by its name, its INEGI number or the first two letters of its CLUES codes: Oaxaca, 20 or OC
+input-invalid-state = specify a state by its name, its INEGI number or the first two letters of its CLUES codes: Oaxaca, 20 or OC
 # Joins alternatives in a list.
-input-or-2 = { " " }or{ " " }
-input-use-two-letter = `{ $text }` may be { $names }: use its two-letter code
+input-or-separator = { " " }or{ " " }
+input-ambiguous-state = `{ $text }` may be { $names }: use its two-letter code
 
-input-write-date-time-2026 = write the date and time as 2026-11-22 8:30 or 2026-11-22T08:30:00-06:00 (RFC 3339)
-input-write-time-9-00-14 = write the time as 9:00, 14:30 or 2:30 pm
+input-invalid-date-time = write the date and time as 2026-11-22 8:30 or 2026-11-22T08:30:00-06:00 (RFC 3339)
+input-invalid-time = write the time as 9:00, 14:30 or 2:30 pm
 input-time-zone-missing = the time zone is missing; in Mexico City it would be { $here }
-input-time-skipped-daylight = that time is skipped by a daylight saving change; the next valid time is { $time }
+input-time-skipped = that time is skipped by a daylight saving change; the next valid time is { $time }
 input-time-occurs-twice = that time occurs twice: { $earlier } or { $later }
 
-input-write-duration-500ms-10s = write the duration as 500ms, 10s, 2m or 1h, from 1ms to 24h
-input-request-id-must-uuidv7 = a request ID must be a UUIDv7
-input-person-id-random-non = a person's ID is a random non-zero UUID, not their CURP
-input-clues-five-letters-six = a CLUES has five letters and six digits, like OCIMB000123
-input-write-position-19-4326 = write the position as 19.4326,-99.1332: latitude and longitude in degrees
-input-not-mexico = the position is not in Mexico; write latitude and longitude with a decimal point, like 19.4326,-99.1332
-input-not-mexico-perhaps = the position is not in Mexico; perhaps you meant { $probably }
-input-write-each-member-1 = write each member as 1=127.0.0.1:7401
-input-distance-kilometres-more-0 = a distance is in kilometres, more than 0 and up to 20100
-input-specify-hold-booking-1234 = specify a hold or booking as 1234, holds/1234 or bookings/1234
-input-specify-referral-1234 = specify a referral as 1234 or referrals/1234
-input-public-key-64-hexadecimal = a public key is 64 hexadecimal digits, as in cupo audit head
-input-jurisdiction-two-capital = a jurisdiction is two capital letters of ISO 3166-1, like MX
-input-area-must-general = the area must be general, intensive, intermediate, emergency, labour, recovery, newborn, neonatal-intensive, burns or psychiatric
-input-age-group-must-adult = the age group must be adult or paediatric
-input-specify-specialty-name = specify a specialty by its name (cardiology) or its number (8)
-input-write-author-desk-17 = write the author as desk:17; the role is desk, facility, citizen, operator or auditor
+input-invalid-duration = write the duration as 500ms, 10s, 2m or 1h, from 1ms to 24h
+input-invalid-request-id = a request ID must be a UUIDv7
+input-invalid-person-id = a person's ID is a random non-zero UUID, not their CURP
+input-invalid-clues = a CLUES has five letters and six digits, like OCIMB000123
+input-invalid-position = write the position as 19.4326,-99.1332: latitude and longitude in degrees
+input-outside-mexico = the position is not in Mexico; write latitude and longitude with a decimal point, like 19.4326,-99.1332
+input-outside-mexico-suggestion = the position is not in Mexico; perhaps you meant { $probably }
+input-invalid-member = write each member as 1=127.0.0.1:7401
+input-invalid-distance = a distance is in kilometres, more than 0 and up to 20100
+input-invalid-booking = specify a hold or booking as 1234, holds/1234 or bookings/1234
+input-invalid-referral = specify a referral as 1234 or referrals/1234
+input-invalid-public-key = a public key is 64 hexadecimal digits, as in cupo audit head
+input-invalid-jurisdiction = a jurisdiction is two capital letters of ISO 3166-1, like MX
+input-invalid-area = the area must be general, intensive, intermediate, emergency, labour, recovery, newborn, neonatal-intensive, burns or psychiatric
+input-invalid-age-group = the age group must be adult or paediatric
+input-invalid-specialty = specify a specialty by its name (cardiology) or its number (8)
+input-invalid-author = write the author as desk:17; the role is desk, facility, citizen, operator or auditor
 
-input-days-written-like-mon = days are written like mon-fri, "Monday to Friday" or "tuesday, thursday"
-input-write-only-weekdays = write only weekdays here; holidays have their own column or option
+input-invalid-weekdays = days are written like mon-fri, "Monday to Friday" or "tuesday, thursday"
+input-holidays-among-weekdays = write only weekdays here; holidays have their own column or option
 
-input-date-ambiguous-write = the date is ambiguous; write it as { $day_first } or { $month_first }
+input-ambiguous-date = the date is ambiguous; write it as { $day_first } or { $month_first }
 
-input-must-whole-number-more = must be a whole number, { $min } or more
+input-expected-whole-number = must be a whole number, { $min } or more

@@ -22,13 +22,13 @@ reminder-instead = { " " }It is no longer on { $day } at { $time }.
 reminder-video-call = { " " }It is a video call: do not go to the clinic.
 reminder-video-call-own-clinic = { " " }It is a video call from your own clinic: go there.
 reminder-telephone-call = { " " }It is a telephone call: do not go to the clinic.
-reminder-person-specialist-facility = { " " }It is in person, at the specialist's facility.
+reminder-in-person = { " " }It is in person, at the specialist's facility.
 # $go in "If you cannot { $go }", when the patient must travel.
 reminder-go = go
 # $go in "If you cannot { $go }", for a consultation from home.
 reminder-attend = attend
 # $first in "{ $first }, call your clinic", when the patient must travel.
-reminder-before-go = Before you go
+reminder-before-you-go = Before you go
 # $first in "{ $first }, call your clinic", for a consultation from home.
 reminder-before = Before then
 # $when: $clocks names the time zone or is empty, and $number is the booking number.
@@ -38,6 +38,6 @@ reminder-call-telephone = call { $telephone }
 # $call, which ends a sentence such as "To confirm or cancel, { $call }."
 reminder-call-clinic = call your clinic
 # $cost in "Missing it { $cost }.", where "it" is the appointment.
-reminder-costs-health-service-pesos = costs the health service { $pesos } pesos
+reminder-cost-of-missed-visit = costs the health service { $pesos } pesos
 # $cost in "Missing it { $cost }.", where "it" is the appointment.
-reminder-leaves-another-patient = leaves another patient without one
+reminder-missed-visit-harms-others = leaves another patient without one

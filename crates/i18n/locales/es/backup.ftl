@@ -16,7 +16,7 @@ backup-credentials-unavailable = no se pudieron obtener las credenciales del alm
 backup-credentials-not-issued = la respuesta de credentials_url no trae una clave de acceso
 backup-task-path-invalid = no tiene ruta, y { $variable } no empieza con "/"; corrige esa variable o indica la URL completa
 backup-source-unknown = no se reconoce "{ $source }"; usa file, web-identity, container o instance
-backup-source-requires = está vacío, y credentials_source = "{ $source }" lo requiere
+backup-credentials-missing = está vacío, y credentials_source = "{ $source }" lo requiere
 backup-source-has-no-url = credentials_source = "file" no lo usa; quítalo o elige otro origen
 backup-size-missing = la respuesta del almacén no indica el tamaño del objeto
 backup-not-configured = no están configurados los respaldos continuos

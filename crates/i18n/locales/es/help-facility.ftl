@@ -1,6 +1,6 @@
 ### Help of `cupo facility`.
 
-help-facility-current-former = CLUES de la unidad médica, actual o anterior
+help-facility-any-clues = CLUES de la unidad médica, actual o anterior
 help-facility-secret-key = Llave secreta de la unidad médica
 
 help-facility-import = Importa una hoja de hospitales y sus servicios, o el catálogo CLUES como se publica

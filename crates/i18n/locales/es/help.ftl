@@ -1,7 +1,7 @@
 ### Command-line help.
 
-help-find-book-beds = Busca y reserva camas, citas y teleconsultas en hospitales públicos
-help-exit-codes-0-success =
+help-program-about = Busca y reserva camas, citas y teleconsultas en hospitales públicos
+help-exit-codes =
     Códigos de salida:
       0  éxito
       1  otro error
@@ -32,30 +32,30 @@ help-group-everyone = Uso general
 help-node-id = ID del nodo
 help-service-code = Clave del servicio
 help-expected-revision = Falla si el registro cambió después de esta revisión
-help-only-state-first-two = Solo de esta entidad, por las dos primeras letras de la CLUES (OC)
-help-only-institution-imb = Solo de esta institución (IMB); puede repetirse
-help-clues-referring-facility = CLUES de la unidad que refiere
-help-kind-care = Tipo de atención
-help-places-order-preference = Lugares en orden de preferencia, como los muestra `place find`
-help-patient-number-uuid-never = El número (UUID) del paciente, nunca su CURP
-help-how-long-bed-reserved = Segundos que la cama queda reservada para el paciente, hasta 604800 [predeterminado: 4 horas]
-help-only-person = Solo de esta persona
-help-only-facility = Solo de esta unidad médica
+help-state-filter = Solo de esta entidad, por las dos primeras letras de la CLUES (OC)
+help-institution-filter = Solo de esta institución (IMB); puede repetirse
+help-origin-clues = CLUES de la unidad que refiere
+help-kind-of-care = Tipo de atención
+help-candidate-places = Lugares en orden de preferencia, como los muestra `place find`
+help-patient-number = El número (UUID) del paciente, nunca su CURP
+help-reservation-seconds = Segundos que la cama queda reservada para el paciente, hasta 604800 [predeterminado: 4 horas]
+help-person-filter = Solo de esta persona
+help-only-this-facility = Solo de esta unidad médica
 help-triage-level = Nivel de triage: red (rojo), orange (naranja), yellow (amarillo), green (verde) o blue (azul)
 help-person-number = Número de la persona
 help-secret-key-file = Archivo de la llave secreta
 help-file-cupo1-text = Archivo con el texto de la credencial (CUPO1); - para stdin
 help-output-file = Archivo de salida
-help-new-output-file-readable = Archivo de salida nuevo, que solo su dueño puede leer
+help-private-output-file = Archivo de salida nuevo, que solo su dueño puede leer
 help-order-number = Número de la orden judicial
 help-encrypted-envelope = El sobre cifrado; - para stdin
 help-start-after-revision = Empieza después de esta revisión
-help-start-revision-default = Desde esta revisión [predeterminado: la primera que se conserva]
+help-start-revision = Desde esta revisión [predeterminado: la primera que se conserva]
 help-revision = La revisión
 help-file = El archivo
-help-country-where-stored = País donde se guardará: dos letras de ISO 3166-1
-help-environment-variables-take = Variables de entorno (tienen prioridad sobre los archivos; __ equivale a un punto)
-help-triage-findings-toml = Hallazgos del triage, en TOML; - para stdin
+help-storage-jurisdiction = País donde se guardará: dos letras de ISO 3166-1
+help-environment-variables = Variables de entorno (tienen prioridad sobre los archivos; __ equivale a un punto)
+help-triage-findings = Hallazgos del triage, en TOML; - para stdin
 help-declare-overcapacity-no = Si no hay lugar, reserva en sobrecupo por este motivo; no incluyas nombres de personas
 
 help-demo-number-facilities = Número de unidades médicas

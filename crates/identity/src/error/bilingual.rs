@@ -22,13 +22,13 @@ pub trait Bilingual: Display {
 impl Bilingual for CredentialError {
     fn texts(&self) -> Texts<String> {
         match self {
-            Self::WrongPrefix => t!("identity-credential-text-must-start").into(),
+            Self::WrongPrefix => t!("identity-credential-prefix").into(),
             Self::TooLong { bytes } => t!(
-                "identity-credential-text-most",
+                "identity-credential-too-long",
                 credential_text_characters_max = CREDENTIAL_TEXT_CHARACTERS_MAX,
                 bytes
             ),
-            Self::NotBase45 => t!("identity-text-after-cupo1").into(),
+            Self::NotBase45 => t!("identity-credential-not-base45").into(),
         }
     }
 }
@@ -37,7 +37,7 @@ impl Bilingual for IssueError {
     fn texts(&self) -> Texts<String> {
         match self {
             Self::InvalidDates { issued, expires } => t!(
-                "identity-credential-cannot-valid",
+                "identity-credential-dates-invalid",
                 issued,
                 expires,
                 credential_days_max = CREDENTIAL_DAYS_MAX
@@ -50,20 +50,20 @@ impl Bilingual for VerifyError {
     fn texts(&self) -> Texts<String> {
         match self {
             Self::Malformed { bytes } => t!(
-                "identity-bytes-not-credential-cose",
+                "identity-credential-malformed",
                 bytes,
                 credential_bytes_max = CREDENTIAL_BYTES_MAX
             ),
-            Self::UnknownKey { id } => t!("identity-key-not-among-published", id),
-            Self::InvalidSignature { id } => t!("identity-signature-not-match-key", id),
+            Self::UnknownKey { id } => t!("identity-credential-key-unknown", id),
+            Self::InvalidSignature { id } => t!("identity-credential-signature-invalid", id),
             Self::KeyNotInUse { id, issued, from, until } => {
-                t!("identity-issued-when-key-not", issued, id, from, until)
+                t!("identity-credential-outside-key-period", issued, id, from, until)
             }
-            Self::KeyRetired { id, since } => t!("identity-signatures-key-accepted", id, since),
-            Self::NotYetValid { from } => t!("identity-credential-not-valid-until", from),
+            Self::KeyRetired { id, since } => t!("identity-credential-key-retired", id, since),
+            Self::NotYetValid { from } => t!("identity-credential-not-yet-valid", from),
             Self::Expired { on } => t!("identity-credential-expired", on),
             Self::Revoked { as_of_seconds } => {
-                t!("identity-credential-revoked-according", time = format_utc(*as_of_seconds))
+                t!("identity-credential-revoked", time = format_utc(*as_of_seconds))
             }
         }
     }
@@ -73,23 +73,25 @@ impl Bilingual for RevocationListError {
     fn texts(&self) -> Texts<String> {
         match self {
             Self::TimesOutOfOrder { issued_at_seconds, next_update_seconds } => t!(
-                "identity-list-issued-cannot-next",
+                "identity-revocations-dates-unordered",
                 issued = format_utc(*issued_at_seconds),
                 next_update = format_utc(*next_update_seconds)
             ),
             Self::TooManyEntries { at_least } => {
-                t!("identity-list-revoke-most", revocations_max = REVOCATIONS_MAX, at_least)
+                t!("identity-revocations-too-many", revocations_max = REVOCATIONS_MAX, at_least)
             }
             Self::Malformed { bytes } => t!(
-                "identity-bytes-not-revocation-list",
+                "identity-revocations-malformed",
                 bytes,
                 revocation_list_bytes_max = REVOCATION_LIST_BYTES_MAX
             ),
-            Self::UnknownKey { id } => t!("identity-key-not-among-published-keys", id),
-            Self::InvalidSignature { id } => t!("identity-signature-not-match-key-list", id),
-            Self::KeyNotInUse { id, issued } => t!("identity-issued-when-key-not-use", issued, id),
+            Self::UnknownKey { id } => t!("identity-revocations-key-unknown", id),
+            Self::InvalidSignature { id } => t!("identity-revocations-signature-invalid", id),
+            Self::KeyNotInUse { id, issued } => {
+                t!("identity-revocations-outside-key-period", issued, id)
+            }
             Self::OlderThanCurrent { issued_at_seconds, current_issued_seconds } => t!(
-                "identity-list-issued-before-current",
+                "identity-revocations-outdated",
                 issued = format_utc(*issued_at_seconds),
                 current = format_utc(*current_issued_seconds)
             ),
@@ -101,14 +103,14 @@ impl Bilingual for SealError {
     fn texts(&self) -> Texts<String> {
         match self {
             Self::PlaintextTooLarge { bytes } => t!(
-                "identity-envelope-holds-most-bytes",
+                "identity-envelope-too-large",
                 envelope_plaintext_bytes_max = ENVELOPE_PLAINTEXT_BYTES_MAX,
                 bytes
             ),
             Self::WrongFacility { key, destination } => {
-                t!("identity-key-belongs-but-booking", key, destination)
+                t!("identity-envelope-key-of-other-facility", key, destination)
             }
-            Self::UnusableKey => t!("identity-cannot-seal-key-because").into(),
+            Self::UnusableKey => t!("identity-envelope-key-unsafe").into(),
         }
     }
 }
@@ -117,12 +119,12 @@ impl Bilingual for OpenError {
     fn texts(&self) -> Texts<String> {
         match self {
             Self::Malformed { bytes } => {
-                t!("identity-bytes-not-version-1", bytes, envelope_bytes_max = ENVELOPE_BYTES_MAX)
+                t!("identity-envelope-malformed", bytes, envelope_bytes_max = ENVELOPE_BYTES_MAX)
             }
             Self::WrongKey { sealed_to, tried } => {
-                t!("identity-envelope-sealed-key-not", sealed_to, held = tried)
+                t!("identity-envelope-wrong-key", sealed_to, held = tried)
             }
-            Self::DecryptionFailed => t!("identity-envelope-sealed-another").into(),
+            Self::DecryptionFailed => t!("identity-envelope-does-not-open").into(),
         }
     }
 }
@@ -131,17 +133,17 @@ impl Bilingual for KeysError {
     fn texts(&self) -> Texts<String> {
         match self {
             Self::TooLarge { bytes } => {
-                t!("identity-key-file-most-bytes", key_file_bytes_max = KEY_FILE_BYTES_MAX, bytes)
+                t!("identity-key-file-too-large", key_file_bytes_max = KEY_FILE_BYTES_MAX, bytes)
             }
-            Self::Malformed { line } => t!("identity-cannot-parse-line-key", line),
+            Self::Malformed { line } => t!("identity-key-file-syntax", line),
             Self::InvalidKeyCount { count } => {
-                t!("identity-key-file-1-keys", key_versions_max = KEY_VERSIONS_MAX, count)
+                t!("identity-key-file-key-count", key_versions_max = KEY_VERSIONS_MAX, count)
             }
-            Self::ZeroVersion => t!("identity-key-versions-range-1").into(),
-            Self::DuplicateVersion { version } => t!("identity-version-appears-twice", version),
-            Self::DuplicateSecret { one, other } => t!("identity-versions-same-secret", one, other),
-            Self::InvalidSecret { version } => t!("identity-secret-version-not-32", version),
-            Self::NoCurrentKey { version } => t!("identity-current-version-no-key", version),
+            Self::ZeroVersion => t!("identity-key-version-zero").into(),
+            Self::DuplicateVersion { version } => t!("identity-key-version-repeated", version),
+            Self::DuplicateSecret { one, other } => t!("identity-key-secret-repeated", one, other),
+            Self::InvalidSecret { version } => t!("identity-key-secret-invalid", version),
+            Self::NoCurrentKey { version } => t!("identity-current-key-missing", version),
         }
     }
 }
@@ -150,10 +152,10 @@ impl Bilingual for SigningKeyError {
     fn texts(&self) -> Texts<String> {
         match self {
             Self::TooLarge { bytes } => {
-                t!("identity-key-file-most-bytes", key_file_bytes_max = KEY_FILE_BYTES_MAX, bytes)
+                t!("identity-key-file-too-large", key_file_bytes_max = KEY_FILE_BYTES_MAX, bytes)
             }
-            Self::Malformed { line } => t!("identity-cannot-parse-line-signing", line),
-            Self::InvalidSecret => t!("identity-secret-not-32-random").into(),
+            Self::Malformed { line } => t!("identity-signing-key-syntax", line),
+            Self::InvalidSecret => t!("identity-signing-secret-invalid").into(),
         }
     }
 }
@@ -162,17 +164,19 @@ impl Bilingual for PublishedKeysError {
     fn texts(&self) -> Texts<String> {
         match self {
             Self::TooLarge { bytes } => {
-                t!("identity-key-file-most-bytes", key_file_bytes_max = KEY_FILE_BYTES_MAX, bytes)
+                t!("identity-key-file-too-large", key_file_bytes_max = KEY_FILE_BYTES_MAX, bytes)
             }
-            Self::Malformed { line } => t!("identity-cannot-parse-line", line),
+            Self::Malformed { line } => t!("identity-published-keys-syntax", line),
             Self::TooManyKeys { count } => t!(
-                "identity-most-keys-published-not",
+                "identity-published-keys-too-many",
                 published_keys_max = PUBLISHED_KEYS_MAX,
                 count
             ),
-            Self::InvalidKey { position } => t!("identity-public-key-not-32", place = position),
-            Self::InvalidDate { position } => t!("identity-date-key-not-format", place = position),
-            Self::DatesOutOfOrder { id } => t!("identity-until-honoured-key-must", id),
+            Self::InvalidKey { position } => t!("identity-published-key-invalid", place = position),
+            Self::InvalidDate { position } => {
+                t!("identity-published-date-invalid", place = position)
+            }
+            Self::DatesOutOfOrder { id } => t!("identity-published-dates-unordered", id),
             Self::DuplicateKeyId { id } => t!("identity-key-published-twice", id),
         }
     }
@@ -182,11 +186,11 @@ impl Bilingual for FacilityKeyError {
     fn texts(&self) -> Texts<String> {
         match self {
             Self::TooLarge { bytes } => {
-                t!("identity-key-file-most-bytes", key_file_bytes_max = KEY_FILE_BYTES_MAX, bytes)
+                t!("identity-key-file-too-large", key_file_bytes_max = KEY_FILE_BYTES_MAX, bytes)
             }
-            Self::Malformed { line } => t!("identity-cannot-parse-line-facility", line),
-            Self::InvalidFacilityCode(error) => t!("identity-facility-key-file-not", error),
-            Self::InvalidKey => t!("identity-key-not-32-random").into(),
+            Self::Malformed { line } => t!("identity-facility-key-syntax", line),
+            Self::InvalidFacilityCode(error) => t!("identity-facility-key-clues-invalid", error),
+            Self::InvalidKey => t!("identity-facility-key-invalid").into(),
             Self::FingerprintMismatch { computed } => {
                 t!("identity-key-fingerprint-differs", of_the_key = computed)
             }

@@ -33,14 +33,14 @@ pub enum CurpError {
 impl Bilingual for CurpError {
     fn texts(&self) -> Texts<String> {
         match self {
-            Self::WrongLength { characters } => t!("identity-curp-18-characters-not", characters),
-            Self::InvalidInitials => t!("identity-curp-begins-letter-vowel").into(),
-            Self::InvalidBirthDate => t!("identity-characters-5-10-curp").into(),
-            Self::InvalidSex => t!("identity-character-11-curp-must").into(),
-            Self::InvalidState => t!("identity-characters-12-13-curp").into(),
-            Self::InvalidConsonants => t!("identity-characters-14-16-curp").into(),
-            Self::InvalidHomonymCode => t!("identity-character-17-curp-must").into(),
-            Self::WrongCheckDigit => t!("identity-check-digit-curp-not").into(),
+            Self::WrongLength { characters } => t!("identity-curp-length", characters),
+            Self::InvalidInitials => t!("identity-curp-initials").into(),
+            Self::InvalidBirthDate => t!("identity-curp-birth-date").into(),
+            Self::InvalidSex => t!("identity-curp-sex").into(),
+            Self::InvalidState => t!("identity-curp-state").into(),
+            Self::InvalidConsonants => t!("identity-curp-consonants").into(),
+            Self::InvalidHomonymCode => t!("identity-curp-differentiator").into(),
+            Self::WrongCheckDigit => t!("identity-curp-check-digit").into(),
         }
     }
 }
@@ -93,14 +93,14 @@ impl Bilingual for TemporaryIdError {
     fn texts(&self) -> Texts<String> {
         match self {
             Self::InvalidLength { characters } => t!(
-                "identity-temporary-identifier-1",
+                "identity-temporary-length",
                 temporary_characters_max = TEMPORARY_CHARACTERS_MAX,
                 characters
             ),
             Self::InvalidCharacter { position } => {
-                t!("identity-character-temporary-identifier", position)
+                t!("identity-temporary-character", position)
             }
-            Self::IsPermanentId => t!("identity-curp-nss-not-temporary").into(),
+            Self::IsPermanentId => t!("identity-temporary-is-permanent").into(),
         }
     }
 }

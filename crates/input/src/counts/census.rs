@@ -55,7 +55,7 @@ impl Census {
             others < 0 || inside < 0 || available.is_some_and(too_many)
         });
         let warning = if contradicts_total {
-            Some(t!("input-counts-not-add-up").into())
+            Some(t!("input-counts-do-not-add-up").into())
         } else {
             (usable < vacant)
                 .then(|| fewer_usable_beds_warning(vacant, usable, self.total.is_some()))

@@ -149,7 +149,7 @@ pub fn build_ward_count(name: String, numbers: RawCounts) -> Result<WardCount, T
     if let Some((column, _)) =
         NUMERIC_COLUMNS.iter().zip([free, occupied]).find(|(_, n)| n.is_none())
     {
-        return Err(column_error(*column, t!("input-missing-enter-0")));
+        return Err(column_error(*column, t!("input-count-missing")));
     }
     let [free, occupied, dirty, cleaning, out_of_order, open, blocked, surge, closed, _] =
         numbers.map(Option::unwrap_or_default);
@@ -158,7 +158,7 @@ pub fn build_ward_count(name: String, numbers: RawCounts) -> Result<WardCount, T
     let message = WardCount { name, beds: Some(beds), available: numbers[9], ..Default::default() };
     let counted = capacity::parse_ward_count(&message).map_err(
         |FieldError { field, problem }| match problem {
-            Problem::Missing => column_error(Column::Available, t!("input-missing-specify-how")),
+            Problem::Missing => column_error(Column::Available, t!("input-usable-count-missing")),
             problem => t!("input-field-problem", field, problem = problem.texts()),
         },
     )?;
@@ -215,7 +215,7 @@ fn read_ward_rows(
                 Some(previous_line) => errors.add(line.number, duplicate_error(previous_line)),
                 None => counts.push(count),
             },
-            Ok(None) => warnings.add_at(line.number, t!("input-no-counts-skipped").into()),
+            Ok(None) => warnings.add_at(line.number, t!("input-row-without-counts").into()),
             Err(problem) => errors.add(line.number, problem),
         }
     })?;
@@ -224,7 +224,7 @@ fn read_ward_rows(
 }
 
 fn duplicate_error(line: u64) -> Texts<String> {
-    t!("input-same-service-line", line)
+    t!("input-duplicate-service", line)
 }
 
 fn parse_row(
@@ -242,7 +242,7 @@ fn parse_row(
     let is_unchanged = cells().any(is_unchanged_keyword);
     let message = if is_unchanged {
         if !cells().all(|cell| cell.is_empty() || is_unchanged_keyword(cell)) {
-            return Err(t!("input-before-cannot-combined").into());
+            return Err(t!("input-as-before-with-counts").into());
         }
         WardCount { name, as_before: true, ..Default::default() }
     } else {
@@ -263,8 +263,8 @@ fn parse_number_cell<C: table::Column>(
     row: &table::Row<'_, C>,
     column: C,
 ) -> Result<Option<u32>, Texts<String>> {
-    const NOT_A_NUMBER: ValueError = invalid(t!("input-must-number-beds-before"));
-    const MERGED_CELL_ERROR: ValueError = invalid(t!("input-merged-row-above"));
+    const NOT_A_NUMBER: ValueError = invalid(t!("input-invalid-bed-count"));
+    const MERGED_CELL_ERROR: ValueError = invalid(t!("input-merged-count-cell"));
     match cell(row, column) {
         "" => Ok(None),
         _ if row.is_merged(column) => Err(column_error(column, &MERGED_CELL_ERROR)),
@@ -311,7 +311,7 @@ fn parse_count_time(
         "" if date.contains(':') => (Column::CountedDate, date),
         "" if date.is_empty() => return Ok(None),
         "" => {
-            warnings.add(t!("input-table-date-but-no"));
+            warnings.add(t!("input-date-without-time"));
             return Ok(None);
         }
         hour => (Column::Counted, hour),
@@ -353,11 +353,11 @@ pub(crate) fn parse_service_columns<C: table::Column>(
 ) -> Result<(Clues, String), Texts<String>> {
     let clues = match (row.get(clues_column), facility) {
         ("", Some(facility)) => facility,
-        ("", None) => return Err(column_error(clues_column, t!("input-missing-specify-column"))),
+        ("", None) => return Err(column_error(clues_column, t!("input-column-or-option-missing"))),
         _ => row.parse(clues_column, values::parse_clues)?,
     };
     let code = crate::service::code_from_name(row.get(code_column))
-        .ok_or_else(|| column_error(code_column, t!("input-must-service-code-name")))?;
+        .ok_or_else(|| column_error(code_column, t!("input-invalid-service")))?;
     let name = format!("facilities/{clues}/services/{}", code.as_str());
     Ok((clues, name))
 }
@@ -383,7 +383,7 @@ pub fn match_wards(
             wards.get_key_value(crate::service::resolve(name, wards.keys(), warnings)?)
         });
         let Some((name, ward)) = ward else {
-            errors.add(count.line, column_error(Column::Service, t!("input-facility-no-ward")));
+            errors.add(count.line, column_error(Column::Service, t!("input-unknown-ward")));
             continue;
         };
         if let Some(previous_line) = lines.insert(name, count.line) {

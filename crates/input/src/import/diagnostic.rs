@@ -234,27 +234,27 @@ impl Warning {
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
-            Self::CheckDigit { expected } => t!("import-check-digit-clues-should", expected),
-            Self::FormerCheckDigit { code } => t!("import-check-digit-former-code", code),
-            Self::FormerMalformed { text } => t!("import-former-code-not-valid", text),
+            Self::CheckDigit { expected } => t!("import-clues-check-digit", expected),
+            Self::FormerCheckDigit { code } => t!("import-former-code-check-digit", code),
+            Self::FormerMalformed { text } => t!("import-former-code-invalid", text),
             Self::FormerCodeInUse { code, line } => {
-                t!("import-former-code-belongs-line", code, line)
+                t!("import-former-code-taken", code, line)
             }
             Self::StateDiffers => t!("import-clues-column-name").into(),
             Self::MunicipalityMissing => t!("import-municipality-missing").into(),
             Self::PositionMissing { town } => t!("import-coordinates-missing", town),
             Self::PositionSwapped => t!("import-latitude-longitude-swapped").into(),
-            Self::PositionSign => t!("import-longitude-minus-sign").into(),
-            Self::PositionFar => t!("import-far-every-main-town").into(),
-            Self::LevelUnknown { text } => t!("import-unknown-level-care", text),
+            Self::PositionSign => t!("import-longitude-sign-added").into(),
+            Self::PositionFar => t!("import-coordinates-far-from-state").into(),
+            Self::LevelUnknown { text } => t!("import-unknown-level", text),
             Self::StatusUnknown { text } => t!("import-unknown-status", text),
-            Self::BedsUnreadable { text } => t!("import-number-beds-invalid", text),
+            Self::BedsUnreadable { text } => t!("import-invalid-bed-count", text),
             Self::AddressUnreadable => {
                 t!("import-address-ignored", address_bytes_max = ADDRESS_BYTES_MAX)
             }
-            Self::TelephoneUnreadable { text } => t!("import-telephone-number-not-ten", text),
+            Self::TelephoneUnreadable { text } => t!("import-invalid-telephone", text),
             Self::EditKept { field } => t!("import-edit-kept", field),
-            Self::ServiceClosed { name } => t!("import-closed-stays", name),
+            Self::ServiceClosed { name } => t!("import-service-stays-closed", name),
             Self::BedsChanged { from, to } => t!("setup-sheet-beds-changed", from, to),
             Self::Renamed { from } => t!("setup-sheet-renamed", from),
             Self::Overwritten { name, level, position } => {
@@ -287,10 +287,10 @@ impl SkipReason {
     #[must_use]
     pub fn texts(&self) -> Texts<String> {
         match self {
-            Self::OutOfOperation => t!("import-out-operation").into(),
+            Self::OutOfOperation => t!("import-out-of-operation").into(),
             Self::NotYetOpen => t!("import-not-yet-open").into(),
-            Self::NotCareFacility { what } => t!("import-not-care-facility", what),
-            Self::Closed => t!("import-closed-cupo-stays").into(),
+            Self::NotCareFacility { what } => t!("import-not-a-care-facility", what),
+            Self::Closed => t!("import-facility-stays-closed").into(),
             Self::FormerCode { present } => t!("import-former-code", present),
             Self::Sample => t!("setup-sheet-sample").into(),
         }
@@ -342,14 +342,14 @@ impl RowRejection {
             Problem::MalformedLine(broken) => broken.texts(),
             Problem::MissingValue => t!("import-empty").into(),
             Problem::BadClues(error) => describe_clues_error(*error),
-            Problem::NotANumber { text } => t!("import-not-number", text),
+            Problem::NotANumber { text } => t!("import-not-a-number", text),
             Problem::UnknownState { text } => t!("import-no-state", text),
             Problem::OtherState { text, state } => {
-                t!("import-not-state", text, state = format!("{state:02}"))
+                t!("import-outside-state", text, state = format!("{state:02}"))
             }
-            Problem::OutsideMexico => t!("import-coordinates-not-mexico").into(),
+            Problem::OutsideMexico => t!("import-outside-mexico").into(),
             Problem::BadText(error) => describe_text_error(*error),
-            Problem::Duplicate { line } => t!("import-same-code-line", line),
+            Problem::Duplicate { line } => t!("import-duplicate-code", line),
             Problem::InvalidValue(texts) | Problem::Conflict(texts) => texts.clone(),
             Problem::RejectedByCluster { reason, details } => cluster_rejection(*reason, details),
         }
@@ -367,18 +367,18 @@ fn cluster_rejection(reason: ErrorReason, details: &[(String, String)]) -> Texts
 
 fn describe_clues_error(error: CluesError) -> Texts<String> {
     match error {
-        CluesError::Length { bytes } => t!("import-clues-11-characters-not", bytes),
+        CluesError::Length { bytes } => t!("import-clues-length", bytes),
         CluesError::Character { position } => {
-            let what = if position < 5 { t!("import-letter-z") } else { t!("import-digit") };
-            t!("import-character-clues-must", position = position + 1, what)
+            let what = if position < 5 { t!("import-expected-letter") } else { t!("import-digit") };
+            t!("import-clues-character", position = position + 1, what)
         }
     }
 }
 
 fn describe_text_error(error: TextError) -> Texts<String> {
     match error {
-        TextError::TooLong { bytes, bytes_max } => t!("import-text-bytes", bytes, bytes_max),
-        TextError::ControlCharacter => t!("import-text-contains-control").into(),
+        TextError::TooLong { bytes, bytes_max } => t!("import-text-too-long", bytes, bytes_max),
+        TextError::ControlCharacter => t!("import-control-character").into(),
     }
 }
 

@@ -228,7 +228,7 @@ impl FeedParser {
 /// Describes a broken line without quoting its content, which may identify a person.
 fn redacted_error(broken: &RowError) -> Texts<String> {
     match broken {
-        RowError::UndecodableCell { column, .. } => t!("import-corrupt-characters-enter", column),
+        RowError::UndecodableCell { column, .. } => t!("import-corrupt-characters-hidden", column),
         _ => broken.texts(),
     }
 }

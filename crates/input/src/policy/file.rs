@@ -35,12 +35,12 @@ impl Explain for PolicyFileError {
         Explanation::new(
             Exit::Usage,
             "POLICY_WRONG",
-            t!("input-file-not-valid-policy"),
+            t!("input-invalid-policy"),
             match self {
                 Self::Malformed(problem) => problem.clone(),
                 Self::InvalidValue { .. } => Texts::untranslated(self),
             },
-            t!("input-compare-output"),
+            t!("input-invalid-policy-remedy"),
         )
     }
 }

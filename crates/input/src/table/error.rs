@@ -104,17 +104,17 @@ impl TableError {
         match self {
             Self::Unreadable(error) => {
                 let error = i18n::io_error(error);
-                t!("import-file-cannot-read", error)
+                t!("import-file-unreadable", error)
             }
             Self::Empty => t!("import-file-empty").into(),
-            Self::TooLarge { bytes_max } => t!("import-file-more-bytes", bytes_max),
-            Self::LineTooLong { line, bytes_max } => t!("import-line-more-bytes", line, bytes_max),
-            Self::ExpandsTooFar { bytes_max } => t!("import-file-decompresses-more", bytes_max),
-            Self::CellTooLarge { bytes_max } => t!("import-cell-workbook-more-bytes", bytes_max),
-            Self::TooManyCells { cells_max } => t!("import-sheets-workbook-span-more", cells_max),
-            Self::CorruptGzip => t!("import-gzip-file-truncated").into(),
+            Self::TooLarge { bytes_max } => t!("import-file-too-large", bytes_max),
+            Self::LineTooLong { line, bytes_max } => t!("import-line-too-long", line, bytes_max),
+            Self::ExpandsTooFar { bytes_max } => t!("import-decompresses-too-large", bytes_max),
+            Self::CellTooLarge { bytes_max } => t!("import-cell-too-large", bytes_max),
+            Self::TooManyCells { cells_max } => t!("import-too-many-cells", cells_max),
+            Self::CorruptGzip => t!("import-gzip-truncated").into(),
             Self::HiddenSheet { sheet } => {
-                t!("import-only-hidden-sheet-table", sheet = format!("{sheet:?}"))
+                t!("import-table-only-hidden", sheet = format!("{sheet:?}"))
             }
             Self::SeveralSheets { sheets } => {
                 let [first, second] = sheets.each_ref().map(|sheet| format!("{sheet:?}"));
@@ -127,11 +127,11 @@ impl TableError {
                 t!("import-too-many-lines", max = GRID_LINES_MAX, mib = GRID_BYTES_MAX >> 20)
             }
             Self::NeedsDecompression { .. } => t!("import-file-compressed").into(),
-            Self::UnreadableWorkbook { problem } => t!("import-workbook-cannot-opened", problem),
+            Self::UnreadableWorkbook { problem } => t!("import-workbook-unreadable", problem),
             Self::ColumnMissing { column, headings } => {
                 t!("import-no-column", column, seen = headings)
             }
-            Self::NoHolidays => t!("import-table-no-days-erase").into(),
+            Self::NoHolidays => t!("import-holidays-empty").into(),
             Self::OnlyOtherFacilities { clues } => t!("import-only-other-facilities", clues),
             Self::InvalidLines(errors) => errors.texts(),
         }
@@ -144,10 +144,10 @@ impl TableError {
                 t!("import-file-expand-times-size", expansion_max = EXPANSION_RATIO_MAX)
             }
             Self::CellTooLarge { .. } | Self::TooManyCells { .. } => {
-                t!("import-delete-whatever-not-part").into()
+                t!("import-too-large-remedy").into()
             }
-            Self::CorruptGzip => t!("import-copy-compress-again").into(),
-            Self::NoHolidays => t!("import-write-day-each-row").into(),
+            Self::CorruptGzip => t!("import-truncated-remedy").into(),
+            Self::NoHolidays => t!("import-holidays-empty-remedy").into(),
             Self::OnlyOtherFacilities { .. } => t!("import-only-other-facilities-hint").into(),
             Self::HiddenSheet { .. } => t!("import-right-sheet-unhide-save").into(),
             Self::NeedsDecompression { command } => {
@@ -156,8 +156,8 @@ impl TableError {
             Self::SeveralSheets { .. } | Self::SwappedDates { .. } | Self::TooManyLines => {
                 t!("import-correct-file").into()
             }
-            Self::InvalidLines(_) => t!("import-correct-lines-run-command").into(),
-            _ => t!("import-provide-whole-table-header").into(),
+            Self::InvalidLines(_) => t!("import-invalid-lines-remedy").into(),
+            _ => t!("import-no-table-remedy").into(),
         }
     }
 }
@@ -165,8 +165,8 @@ impl TableError {
 impl Explain for TableError {
     fn explain(&self) -> Explanation {
         let (reason, summary) = match self {
-            Self::InvalidLines(_) => ("LINE_WRONG", t!("import-lines-not-valid")),
-            _ => ("IMPORT", t!("import-file-cannot-imported")),
+            Self::InvalidLines(_) => ("LINE_WRONG", t!("import-invalid-lines")),
+            _ => ("IMPORT", t!("import-file-rejected")),
         };
         Explanation::new(Exit::Usage, reason, summary, self.texts(), self.remedy())
     }
@@ -218,9 +218,9 @@ impl RowError {
     pub fn texts(&self) -> Texts<String> {
         match self {
             Self::WrongFieldCount { expected, found } => {
-                t!("import-fields-but-header", found, expected)
+                t!("import-field-count-mismatch", found, expected)
             }
-            Self::UnclosedQuote { line } => t!("import-line-quotation-mark-opened", line),
+            Self::UnclosedQuote { line } => t!("import-unclosed-quote", line),
             Self::StruckThrough => t!("import-row-struck").into(),
             Self::UndecodableCell { column, text } => t!("import-corrupt-characters", column, text),
             Self::AmbiguousColumns { column, headings: [read, other] } => {

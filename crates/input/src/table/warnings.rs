@@ -54,11 +54,7 @@ impl Warnings {
     pub(super) fn add_skipped_sheets(&mut self, chosen: &str, skipped: &[String]) {
         if let Some(texts) = quoted_list(skipped) {
             let chosen = excerpt(chosen);
-            self.add(t!(
-                "import-only-first-visible-sheet",
-                chosen = format!("{chosen:?}"),
-                others = texts
-            ));
+            self.add(t!("import-sheets-skipped", chosen = format!("{chosen:?}"), others = texts));
         }
     }
 

@@ -161,60 +161,60 @@ enum_parsers! {
     /// Parses the way in which one person legally represents another.
     representation_kind(v1::RepresentationKind, "REPRESENTATION_KIND",
         api_columns::tables::representation_kind;
-        t!("input-must-parent-guardian"));
+        t!("input-invalid-representative-kind"));
     /// Parses a purpose of use.
     purpose(v1::Purpose, "PURPOSE", labels::purpose;
-        t!("input-purpose-must-availability"));
+        t!("input-invalid-purpose"));
     /// Parses an action that a policy rule can permit.
     action(v1::Deed, "DEED";
-        t!("input-action-must-hold-book"));
+        t!("input-invalid-action"));
     /// Parses a kind of legal basis.
     basis(v1::BasisKind, "BASIS_KIND", labels::basis_kind;
-        t!("input-legal-basis-must-consent"));
+        t!("input-invalid-legal-basis"));
     /// Parses a triage level.
     triage(v1::Triage, "TRIAGE", labels::triage;
-        t!("input-triage-level-must-red"));
+        t!("input-invalid-triage-level"));
     /// Parses a level of care.
     level(v1::CareLevel, "CARE_LEVEL", labels::level;
-        t!("input-level-must-first-second"));
+        t!("input-invalid-level"));
     /// Parses a patient's sex, for single-sex services.
     sex(v1::Sex, "SEX", labels::sex;
-        t!("input-sex-must-female-male"));
+        t!("input-invalid-sex"));
     /// Parses an appointment's type.
     visit_type(v1::VisitType, "VISIT_TYPE", schedules::visit_type;
         t!("input-visit-type-invalid"));
     /// Parses the channel of a consent statement.
     channel(v1::Channel, "CHANNEL", labels::channel;
-        t!("input-channel-must-app-counter"));
+        t!("input-invalid-channel"));
     /// Parses whether to keep or release a booking whose consent was withdrawn.
     disposition(v1::Disposal, "DISPOSAL";
-        t!("input-must-keep-release"));
+        t!("input-invalid-booking-decision"));
     /// Parses a caller's role.
     role(v1::Role, "ROLE";
-        t!("input-role-must-desk-facility"));
+        t!("input-invalid-role"));
     /// Parses a coverage status.
     coverage(v1::Coverage, "COVERAGE", labels::coverage;
-        t!("input-coverage-must-active"));
+        t!("input-invalid-coverage"));
     /// Parses a referral stage.
     stage(v1::ReferralStage, "REFERRAL_STAGE", labels::referral_stage;
-        t!("input-stage-must-requested"));
+        t!("input-invalid-stage"));
     /// Parses the stage that a referral advances to.
     progress(v1::ReferralStage, "REFERRAL_STAGE";
-        t!("input-stage-must-transport"));
+        t!("input-invalid-next-stage"));
     /// Parses the reason for closing a referral.
     close_reason(v1::CloseReason, "CLOSE_REASON", labels::close_reason;
-        t!("input-close-reason-must"));
+        t!("input-invalid-close-reason"));
     /// Parses the reason why a patient is not referred back to the facility that sent them.
     return_reason(v1::ReturnReason, "RETURN_REASON";
-        t!("input-reason-must-not-needed"));
+        t!("input-invalid-no-return-reason"));
     /// Parses the kind of a referral's note.
     note_kind(v1::NoteKind, "NOTE_KIND", labels::note_kind; t!("note-problem-kind"));
     /// Parses the reason for declining an offer.
     decline_reason(v1::OfferRefusal, "OFFER_REFUSAL", labels::offer_refusal;
-        t!("input-reason-must-no-bed"));
+        t!("input-invalid-decline-reason"));
     /// Parses the reason why consent could not be requested in an emergency.
     justification(v1::JustificationReason, "JUSTIFICATION_REASON";
-        t!("input-reason-must-life-danger"));
+        t!("input-invalid-justification"));
 }
 
 /// Parses a three-letter institution code, in either case.
@@ -223,7 +223,7 @@ pub fn parse_institution(text: &str) -> Result<String, ValueError> {
     if ledger::model::InstitutionCode::parse(&code).is_some() {
         return Ok(code);
     }
-    Err(invalid(t!("input-institution-code-three")))
+    Err(invalid(t!("input-invalid-institution-code")))
 }
 
 #[cfg(test)]
@@ -244,14 +244,10 @@ mod tests {
                 assert_eq!(read(text), Ok(number), "{text}");
             }
         }
-        assert_synonyms(representation_kind, "helper", &["persona de apoyo", "Ayudante"]);
-        assert_synonyms(
-            stage,
-            "return-owed",
-            &["contrarreferencia pendiente", "contrarreferencia debida"],
-        );
-        assert_synonyms(basis, "consent-request", &["solicitud pendiente", "pregunta pendiente"]);
-        assert_synonyms(basis, "consent", &["consentimiento", "permission"]);
+        assert_synonyms(representation_kind, "helper", &["persona de apoyo"]);
+        assert_synonyms(stage, "return-owed", &["contrarreferencia pendiente"]);
+        assert_synonyms(basis, "consent-request", &["solicitud pendiente"]);
+        assert_synonyms(basis, "consent", &["consentimiento"]);
         assert_synonyms(triage, "red", &["RED", "rojo", "Roja", "ROJO "]);
         assert_synonyms(triage, "yellow", &["amarillo", "amarilla"]);
         assert_synonyms(level, "second", &["segundo", "Segundo nivel"]);

@@ -8,12 +8,12 @@ use i18n::t;
 use ledger::model::Day;
 
 /// The error for text that is not a date.
-pub const NOT_A_DATE: ValueError = invalid(t!("input-write-date-2026-11"));
+pub const NOT_A_DATE: ValueError = invalid(t!("input-invalid-date"));
 
 /// Returns the error for an ambiguous date.
 #[must_use]
 pub fn ambiguous_date_error([day_first, month_first]: [LocalDate; 2]) -> ValueError {
-    ValueError::FormattedMessage(t!("input-date-ambiguous-write", day_first, month_first))
+    ValueError::FormattedMessage(t!("input-ambiguous-date", day_first, month_first))
 }
 
 /// Evidence of a table's date order: whether some dates are valid only day-first, and whether some
@@ -107,9 +107,9 @@ pub(crate) const MONTHS: [&[&str]; 12] = [
 /// `31/12/99` is both an old affiliation's start and a placeholder for "no end".
 const SHORT_YEAR_MAX: u16 = 49;
 
-const SERIAL_NUMBER_ERROR: ValueError = invalid(t!("input-looks-like-serial-number"));
+const SERIAL_NUMBER_ERROR: ValueError = invalid(t!("input-date-is-serial-number"));
 
-const WRONG_WEEKDAY: ValueError = invalid(t!("input-date-not-fall-weekday"));
+const WRONG_WEEKDAY: ValueError = invalid(t!("input-weekday-mismatch"));
 
 /// Returns the day-first (Mexican) and month-first interpretations of a date. They are equal if the
 /// text is unambiguous: `2027-01-05`, `2027/1/5`, `05-ene-2027`, `5 de enero de 2027`. `05/01/2027`

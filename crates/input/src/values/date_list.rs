@@ -53,7 +53,7 @@ pub(crate) fn parse_ranges(
     order: DateOrder,
     year: Option<&str>,
 ) -> Result<Vec<[LocalDate; 2]>, ValueError> {
-    const REVERSED_RANGE_ERROR: ValueError = invalid(t!("input-period-written-2027-03"));
+    const REVERSED_RANGE_ERROR: ValueError = invalid(t!("input-invalid-period"));
     let mut ranges = Vec::new();
     let mut next = None;
     for item in split_items(text).iter().rev() {

@@ -17,14 +17,14 @@ pub struct DayPart {
 }
 
 /// The error for text that is not a part of the day.
-const NOT_A_DAY_PART: ValueError = invalid(t!("input-specify-morning-until-12"));
+const NOT_A_DAY_PART: ValueError = invalid(t!("input-invalid-part-of-day"));
 
 /// Parses a weekday in Spanish or English.
 ///
 /// # Errors
 /// Fails if the text is not a weekday.
 pub fn parse_weekday(text: &str) -> Result<i32, ValueError> {
-    let no_match = invalid(t!("input-weekday-must-monday"));
+    let no_match = invalid(t!("input-invalid-weekday"));
     match_label(text, &[tables::weekday], no_match)
 }
 

@@ -33,7 +33,7 @@ use uuid::Uuid;
 
 /// Parses a duration such as `500ms`, `10s`, `2m` or `1h`, from 1 ms to one day.
 pub fn parse_duration(text: &str) -> Result<Duration, ValueError> {
-    const INVALID_DURATION: ValueError = invalid(t!("input-write-duration-500ms-10s"));
+    const INVALID_DURATION: ValueError = invalid(t!("input-invalid-duration"));
     let digits = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
     let (number, unit) = text.split_at(digits);
     let number: u64 = number.parse().map_err(|_| INVALID_DURATION)?;
@@ -77,7 +77,7 @@ pub fn parse_result_time(text: &str) -> Result<Duration, ValueError> {
 pub fn request_id(text: &str) -> Result<Uuid, ValueError> {
     match Uuid::parse_str(text) {
         Ok(id) if id.get_version_num() == 7 => Ok(id),
-        _ => Err(invalid(t!("input-request-id-must-uuidv7"))),
+        _ => Err(invalid(t!("input-invalid-request-id"))),
     }
 }
 
@@ -85,13 +85,13 @@ pub fn request_id(text: &str) -> Result<Uuid, ValueError> {
 pub fn parse_person_id(text: &str) -> Result<Uuid, ValueError> {
     match Uuid::parse_str(text) {
         Ok(id) if !id.is_nil() => Ok(id),
-        _ => Err(invalid(t!("input-person-id-random-non"))),
+        _ => Err(invalid(t!("input-invalid-person-id"))),
     }
 }
 
 /// Parses a CLUES (facility code), ignoring case.
 pub fn parse_clues(text: &str) -> Result<Clues, ValueError> {
-    Clues::parse(text).map_err(|_| invalid(t!("input-clues-five-letters-six")))
+    Clues::parse(text).map_err(|_| invalid(t!("input-invalid-clues")))
 }
 
 /// Parses a state's name, number, code or abbreviation into its two-letter CLUES prefix. The error
@@ -110,7 +110,7 @@ pub fn parse_km_as_metres(text: &str) -> Result<u32, ValueError> {
             let metres = (km * 1_000.0).round().max(1.0) as u32;
             Ok(metres)
         }
-        _ => Err(invalid(t!("input-distance-kilometres-more-0"))),
+        _ => Err(invalid(t!("input-invalid-distance"))),
     }
 }
 
@@ -118,7 +118,7 @@ pub fn parse_km_as_metres(text: &str) -> Result<u32, ValueError> {
 pub fn parse_commitment_id(text: &str) -> Result<u64, ValueError> {
     let bare = text.strip_prefix("holds/").or_else(|| text.strip_prefix("bookings/"));
     // 0 is a valid ID, so accept any unsigned number.
-    bare.unwrap_or(text).parse().map_err(|_| invalid(t!("input-specify-hold-booking-1234")))
+    bare.unwrap_or(text).parse().map_err(|_| invalid(t!("input-invalid-booking")))
 }
 
 /// Parses the ID of a referral, with or without its resource name prefix.
@@ -126,7 +126,7 @@ pub fn parse_referral_id(text: &str) -> Result<u64, ValueError> {
     text.strip_prefix("referrals/")
         .unwrap_or(text)
         .parse()
-        .map_err(|_| invalid(t!("input-specify-referral-1234")))
+        .map_err(|_| invalid(t!("input-invalid-referral")))
 }
 
 /// Parses the number of a study, line, document or document request, with or without its prefix,
@@ -164,17 +164,17 @@ pub fn parse_curp(text: &str) -> Result<String, ValueError> {
 
 /// Parses a public key of 64 hexadecimal digits.
 pub fn parse_public_key(text: &str) -> Result<[u8; 32], ValueError> {
-    hex::FromHex::from_hex(text).map_err(|_| invalid(t!("input-public-key-64-hexadecimal")))
+    hex::FromHex::from_hex(text).map_err(|_| invalid(t!("input-invalid-public-key")))
 }
 
 /// Parses a jurisdiction such as `MX`.
 pub fn parse_jurisdiction(text: &str) -> Result<Jurisdiction, ValueError> {
-    text.parse().map_err(|_| invalid(t!("input-jurisdiction-two-capital")))
+    text.parse().map_err(|_| invalid(t!("input-invalid-jurisdiction")))
 }
 
 /// Parses a bed area, such as `neonatal-intensive`, or its display name.
 pub fn parse_bed_area(text: &str) -> Result<i32, ValueError> {
-    let error = invalid(t!("input-area-must-general"));
+    let error = invalid(t!("input-invalid-area"));
     match_label(text, &[labels::area], error)
 }
 
@@ -187,7 +187,7 @@ pub fn age_group(text: &str) -> Result<i32, ValueError> {
         let bed = BedType { age_group, ..BedType::default() };
         tables::attributes(&bed).pop().unwrap_or_default()
     };
-    match_label(text, &[name], invalid(t!("input-age-group-must-adult")))
+    match_label(text, &[name], invalid(t!("input-invalid-age-group")))
 }
 
 /// Parses a specialty: its keyword (`internal-medicine`), its API number, or its display name with
@@ -197,7 +197,7 @@ pub fn specialty(text: &str) -> Result<i32, ValueError> {
     if let Some(specialty) = numbered.filter(|named| *named != Specialty::Unspecified) {
         return Ok(specialty.into());
     }
-    let error = invalid(t!("input-specify-specialty-name"));
+    let error = invalid(t!("input-invalid-specialty"));
     match_label(text, &[labels::specialty], error)
 }
 
@@ -205,7 +205,7 @@ pub fn specialty(text: &str) -> Result<i32, ValueError> {
 pub fn author(text: &str) -> Result<Author, ValueError> {
     let parsed = ledger::model::Author::parse(&text.to_ascii_lowercase())
         .map(api::convert::request::author_message);
-    parsed.ok_or_else(|| invalid(t!("input-write-author-desk-17")))
+    parsed.ok_or_else(|| invalid(t!("input-invalid-author")))
 }
 
 /// Returns the protobuf enum value name for a keyword.

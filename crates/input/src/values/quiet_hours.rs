@@ -5,7 +5,7 @@ use super::time::parse_time_of_day;
 use calendar::QuietHours;
 use i18n::t;
 
-const INVALID_QUIET_HOURS: ValueError = invalid(t!("cli-write-21-00-8"));
+const INVALID_QUIET_HOURS: ValueError = invalid(t!("cli-invalid-quiet-hours"));
 
 /// Parses `21:00-8:00` or `none`.
 pub fn parse_quiet_hours(text: &str) -> Result<QuietHours, ValueError> {

@@ -16,9 +16,9 @@ const NIGHT_START_MINUTE: u32 = 18 * 60;
 /// has no date.
 const PLACEHOLDER_DATES: [&str; 4] = ["1899-12-31", "1899-12-30", "1900-01-01", "1904-01-01"];
 
-const INVALID_TIME: ValueError = invalid(t!("input-write-time-9-00"));
+const INVALID_TIME: ValueError = invalid(t!("input-invalid-shift-time"));
 
-const INVALID_RANGE: ValueError = invalid(t!("input-write-hours-8-00"));
+const INVALID_RANGE: ValueError = invalid(t!("input-invalid-hours"));
 
 const AMBIGUOUS_TIME: ValueError = invalid(t!("input-afternoon-night"));
 

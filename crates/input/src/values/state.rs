@@ -6,7 +6,7 @@ use geography::STATES;
 use i18n::{Texts, t};
 
 /// The error for text that matches no state.
-const UNKNOWN_STATE: ValueError = invalid(t!("input-specify-state-name-inegi"));
+const UNKNOWN_STATE: ValueError = invalid(t!("input-invalid-state"));
 
 /// Abbreviations and former names of states, without spaces or dots. Each is paired with the
 /// two-letter code (CLUES prefix) of every state that it can mean. An abbreviation that is just the
@@ -89,8 +89,8 @@ fn ambiguous_state_error(text: &str, states: &[usize]) -> ValueError {
             letters => format!("{} ({letters})", STATES[*index].name),
         })
         .collect();
-    let names = Texts::from_fn(|language| names.join(t!(language, "input-or-2")));
-    ValueError::FormattedMessage(t!("input-use-two-letter", text, names))
+    let names = Texts::from_fn(|language| names.join(t!(language, "input-or-separator")));
+    ValueError::FormattedMessage(t!("input-ambiguous-state", text, names))
 }
 
 #[cfg(test)]

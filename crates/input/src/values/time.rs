@@ -10,10 +10,10 @@ use ledger::limits::BED_COUNT_SKEW_SECONDS;
 use ledger::model::Moment;
 
 /// The error for an invalid date and time.
-const INVALID_DATE_TIME: ValueError = invalid(t!("input-write-date-time-2026"));
+const INVALID_DATE_TIME: ValueError = invalid(t!("input-invalid-date-time"));
 
 /// The error for an invalid time of day.
-const INVALID_TIME: ValueError = invalid(t!("input-write-time-9-00-14"));
+const INVALID_TIME: ValueError = invalid(t!("input-invalid-time"));
 
 /// How far into the future a time of day without a date can be. It is under 24 hours, so that a
 /// time that has just passed is not read as tomorrow's.
@@ -77,7 +77,7 @@ impl TimeInput {
         match zone.moment(day, time) {
             Ok(moment) => Ok(moment),
             Err(LocalTimeError::Skipped { gap_end }) => {
-                error(t!("input-time-skipped-daylight", time = format_local(gap_end)))
+                error(t!("input-time-skipped", time = format_local(gap_end)))
             }
             Err(LocalTimeError::Ambiguous { earlier, later }) => error(t!(
                 "input-time-occurs-twice",

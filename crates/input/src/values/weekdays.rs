@@ -8,9 +8,9 @@ use i18n::t;
 /// Weekdays by number, where 1 is Monday.
 pub type Days = Vec<i32>;
 
-const INVALID_DAYS: ValueError = invalid(t!("input-days-written-like-mon"));
+const INVALID_DAYS: ValueError = invalid(t!("input-invalid-weekdays"));
 
-const HOLIDAYS_NOT_ALLOWED: ValueError = invalid(t!("input-write-only-weekdays"));
+const HOLIDAYS_NOT_ALLOWED: ValueError = invalid(t!("input-holidays-among-weekdays"));
 
 /// Phrases that stand for a range.
 const RANGE_PHRASES: [(&str, &str); 13] = [

@@ -52,12 +52,12 @@ impl SmtpClient {
         from: &str,
     ) -> Result<Self, i18n::Message> {
         let (host, port, mut security) =
-            parse_server_address(address).ok_or(t!("auth-mail-server-must-smtp"))?;
+            parse_server_address(address).ok_or(t!("auth-invalid-mail-server"))?;
         let parse = |credentials_text: &str| {
             let (user, password) = credentials_text.lines().next()?.split_once(':')?;
             Some((user.to_owned(), Secret::from(password.to_owned())))
         };
-        let invalid_login = t!("auth-mail-secret-must-line");
+        let invalid_login = t!("auth-invalid-mail-secret");
         let credentials_text = credentials_text
             .map(|credentials_text| parse(credentials_text).ok_or(invalid_login))
             .transpose()?;
@@ -67,7 +67,7 @@ impl SmtpClient {
         {
             security = TlsMode::Plain;
         }
-        let from = from.parse().map_err(|_| t!("auth-sender-not-mail-address"))?;
+        let from = from.parse().map_err(|_| t!("auth-invalid-mail-sender"))?;
         Ok(Self { host, port, security, login: credentials_text, from })
     }
 

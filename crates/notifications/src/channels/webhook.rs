@@ -59,19 +59,14 @@ impl Webhook {
     /// secret.
     pub fn new(address: &str, secret: &str) -> Result<Self, Texts<String>> {
         let Ok(endpoint) = Endpoint::new(address) else {
-            return Err(t!("auth-webhook-must-https-url").into());
+            return Err(t!("auth-webhook-needs-https").into());
         };
         let secret = secret.trim().trim_start_matches("whsec_");
         let secret = Zeroizing::new(STANDARD.decode(secret).unwrap_or_default());
         if !WEBHOOK_SECRET_BYTES.contains(&secret.len()) {
             let (min, max) = WEBHOOK_SECRET_BYTES.into_inner();
             let command = "openssl rand -base64 32";
-            return Err(t!(
-                "auth-secret-must-bytes-base64",
-                least = min,
-                most = max,
-                make = command
-            ));
+            return Err(t!("auth-invalid-webhook-secret", least = min, most = max, make = command));
         }
         Ok(Self { endpoint, key: hmac::Key::new(hmac::HMAC_SHA256, &secret) })
     }

@@ -129,7 +129,7 @@ impl TemplateValues<'_> {
             AttendanceMode::Video => t!(language, "reminder-video-call"),
             AttendanceMode::VideoAtUnit => t!(language, "reminder-video-call-own-clinic"),
             AttendanceMode::Telephone => t!(language, "reminder-telephone-call"),
-            AttendanceMode::AtSpecialist => t!(language, "reminder-person-specialist-facility"),
+            AttendanceMode::AtSpecialist => t!(language, "reminder-in-person"),
             // Say explicitly that the visit is in person, because the visit that this notice
             // replaces may have been remote.
             _ if matches!(text.kind(), "moved" | "booked" | "stands") => {
@@ -146,12 +146,11 @@ impl TemplateValues<'_> {
         let (go, before) = if facts.mode.is_from_home() {
             (t!("reminder-attend"), t!("reminder-before"))
         } else {
-            (t!("reminder-go"), t!("reminder-before-go"))
+            (t!("reminder-go"), t!("reminder-before-you-go"))
         };
         let call = call_prompt(self.telephone, language);
-        let cost = self
-            .no_show_cost
-            .map(|pesos| t!(language, "reminder-costs-health-service-pesos", pesos));
+        let cost =
+            self.no_show_cost.map(|pesos| t!(language, "reminder-cost-of-missed-visit", pesos));
         let zone = parse_zone_or_default(self.zone);
         let until = self.deadline.map(|until| rfc3339::format_local(until, zone));
         let when = self.format_time_and_number(facts, language)?;
@@ -170,7 +169,10 @@ impl TemplateValues<'_> {
             ("go", &part(go)),
             ("first", &part(before)),
             ("until", &until.as_deref().and_then(|until| until.get(11..16)).unwrap_or_default()),
-            ("cost", &cost.as_deref().unwrap_or(t!(language, "reminder-leaves-another-patient"))),
+            (
+                "cost",
+                &cost.as_deref().unwrap_or(t!(language, "reminder-missed-visit-harms-others")),
+            ),
             ("call", &call),
         ];
         Some(language.localize_with(text.into(), arguments))

@@ -184,7 +184,7 @@ impl Writer<'_> {
             AttendanceMode::Video => Some(t!("reminder-video-call")),
             AttendanceMode::VideoAtUnit => Some(t!("reminder-video-call-own-clinic")),
             AttendanceMode::Telephone => Some(t!("reminder-telephone-call")),
-            AttendanceMode::AtSpecialist => Some(t!("reminder-person-specialist-facility")),
+            AttendanceMode::AtSpecialist => Some(t!("reminder-in-person")),
             // The visit that this one replaces may have been remote.
             _ => (visit.topic == Topic::Moved).then_some(t!("reminder-person")),
         };

@@ -28,14 +28,12 @@ pub enum PictureError {
 impl Bilingual for PictureError {
     fn texts(&self) -> Texts<String> {
         match self {
-            Self::Malformed { bytes } => t!("identity-bytes-not-credential", bytes),
-            Self::InvalidModuleSize { module_pixels } => t!(
-                "identity-qr-module-must-1",
-                module_pixels_max = MODULE_PIXELS_MAX,
-                module_pixels
-            ),
+            Self::Malformed { bytes } => t!("identity-credential-unsigned", bytes),
+            Self::InvalidModuleSize { module_pixels } => {
+                t!("identity-qr-module-size", module_pixels_max = MODULE_PIXELS_MAX, module_pixels)
+            }
             Self::InvalidCardCount { cards } => {
-                t!("identity-sheet-holds-1-cards", sheet_cards_max = SHEET_CARDS_MAX, cards)
+                t!("identity-sheet-card-count", sheet_cards_max = SHEET_CARDS_MAX, cards)
             }
         }
     }

@@ -34,7 +34,7 @@ impl Outbox {
     pub fn apply(&mut self, batch: &TailEventsResponse, now: Moment) -> Result<(), LocalError> {
         if self.stored.appointments.len() + batch.events.len() > OUTBOX_APPOINTMENTS_MAX {
             let max = OUTBOX_APPOINTMENTS_MAX;
-            return Err(LocalError::impossible(t!("cli-outbox-holds-most", max)));
+            return Err(LocalError::impossible(t!("cli-outbox-full", max)));
         }
         let ended = commitment_changes(batch)
             .filter(|(details, _)| details.status() == Status::Transferred);

@@ -95,7 +95,7 @@ impl Outbox {
                 ..OutboxData::default()
             })
         };
-        let mismatch = t!("cli-cupo-remind-not-create");
+        let mismatch = t!("cli-not-an-outbox");
         let stored = stored
             .filter(|stored: &OutboxData| stored.facility == facility)
             .ok_or_else(|| files::invalid_file_error(file, mismatch.into()))?;
@@ -229,7 +229,7 @@ fn lock(file: &Path) -> Result<File, LocalError> {
         Ok(()) => Ok(lock),
         Err(TryLockError::Error(error)) => Err(unwritable_error(file, error)),
         Err(TryLockError::WouldBlock) => {
-            Err(LocalError::impossible(t!("cli-another-cupo-remind", file = file.display())))
+            Err(LocalError::impossible(t!("cli-outbox-in-use", file = file.display())))
         }
     }
 }

@@ -148,7 +148,7 @@ impl Replica {
     /// Same as [`Self::raise_level`].
     pub async fn raise_to_oldest_served(&self, deadline: Instant) -> Result<(), RaiseLevelError> {
         levels::check_members(&self.member_levels().await, FeatureLevel::OLDEST_SERVED)?;
-        self.commit_level(FeatureLevel::OLDEST_SERVED, None, deadline).await
+        self.commit_level(FeatureLevel::OLDEST_SERVED, Some(Author::CLUSTER), deadline).await
     }
 
     /// Raises the cluster's feature level to the highest level that any member supports, provided

@@ -189,7 +189,7 @@ mod tests {
                 4,
                 cluster_identity,
                 "MX",
-                0,
+                1,
                 "node 4 supports feature level 1, but the cluster is at 2",
             ),
             (4, cluster_identity, "MX", 3, "node 4 has a different identity key 1"),

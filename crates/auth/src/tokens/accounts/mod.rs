@@ -91,7 +91,7 @@ impl StaffAccounts {
         let text = read_secret_text(&settings.keys).map_err(|error| error.texts())?;
         let issuer = BuiltInIssuer::parse(&text).map_err(|error| error.texts())?.for_accounts();
         if !(1..=24).contains(&settings.hours) {
-            return Err(t!("auth-hours-must-1-24").into());
+            return Err(t!("auth-session-hours-out-of-range").into());
         }
         let iterations = settings.password_iterations.unwrap_or(PASSWORD_ITERATIONS_DEFAULT);
         let (min, max) = PASSWORD_ITERATIONS.into_inner();

@@ -2,6 +2,8 @@
 
 mod conventions;
 mod hints;
+#[path = "../../../../../tests/compatibility/permitted.rs"]
+mod permitted;
 mod reference;
 mod released;
 
@@ -486,7 +488,7 @@ fn omitted_options_have_defaults() {
 
 #[test]
 fn help_lists_every_exit_code() {
-    let texts = t!("help-exit-codes-0-success").texts();
+    let texts = t!("help-exit-codes").texts();
     for exit in Exit::ALL {
         let line = format!("\n  {}  ", exit.number());
         assert!(texts.es.contains(&line) && texts.en.contains(&line), "{exit:?} is not documented");

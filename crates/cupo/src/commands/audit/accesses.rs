@@ -62,7 +62,7 @@ pub struct ScopeArgs {
         help = localize(t!("staff-help-role")))]
     role: Option<i32>,
     #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
-        help = localize(t!("help-only-facility")))]
+        help = localize(t!("help-only-this-facility")))]
     facility: Option<Clues>,
 }
 

@@ -21,14 +21,14 @@ pub struct ExportArgs {
     #[arg(value_name = "FILE", help = localize(t!("help-file")))]
     pub file: PathBuf,
     #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
-        help = localize(t!("help-start-revision-default")))]
+        help = localize(t!("help-start-revision")))]
     pub from: u64,
     #[arg(long, value_name = "N", help = localize(t!("help-audit-export-until")))]
     pub until: Option<u64>,
     #[arg(long = "jurisdiction", alias = "to",
         default_value_t = Jurisdiction::MEXICO, hide_default_value = true,
         value_parser = values::parse_jurisdiction, value_name = "MX",
-        help = localize(t!("help-country-where-stored")))]
+        help = localize(t!("help-storage-jurisdiction")))]
     pub to: Jurisdiction,
 }
 
@@ -164,14 +164,14 @@ impl Explain for ExportError {
                 "EXPORT_FILE",
                 t!("cli-cannot-use", file),
                 i18n::error_chain(error),
-                t!("cli-check-path-permissions"),
+                t!("cli-cannot-use-remedy"),
             ),
             Self::Corrupt { file, corruption } => Explanation::new(
                 Exit::Other,
                 "EXPORT_DAMAGED",
-                t!("cli-not-match-signed", file),
+                t!("cli-signature-mismatch", file),
                 corruption.clone(),
-                t!("cli-not-trust-part-indicated"),
+                t!("cli-signature-mismatch-remedy"),
             ),
         }
     }

@@ -85,7 +85,7 @@ pub enum AuditCommand {
 #[group(required = true, multiple = false)]
 pub struct EventFilter {
     #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
-        help = localize(t!("help-only-facility")))]
+        help = localize(t!("help-only-this-facility")))]
     facility: Option<Clues>,
     #[arg(long, value_parser = values::author, value_name = "ROLE:N",
         help = localize(t!("help-audit-trail-by")))]

@@ -19,12 +19,12 @@ use uuid::Uuid;
 #[derive(Clone, Debug, Args)]
 pub struct TailArgs {
     #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
-        help = localize(t!("help-start-revision-default")))]
+        help = localize(t!("help-start-revision")))]
     pub from: u64,
     #[arg(short, long, help = localize(t!("help-audit-tail-follow")))]
     pub follow: bool,
     #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
-        help = localize(t!("help-only-facility")))]
+        help = localize(t!("help-only-this-facility")))]
     pub facility: Option<Clues>,
     #[arg(long, value_parser = values::parse_person_id, value_name = "UUID",
         help = localize(t!("help-audit-tail-person")))]

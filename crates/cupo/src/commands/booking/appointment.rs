@@ -85,7 +85,7 @@ pub struct WaitingListArgs {
         help = localize(t!("help-booking-list-service")))]
     service: String,
     #[arg(long, value_parser = values::parse_person_id, value_name = "UUID",
-        help = localize(t!("help-patient-number-uuid-never")))]
+        help = localize(t!("help-patient-number")))]
     person: Option<Uuid>,
 }
 
@@ -96,7 +96,7 @@ pub struct SeriesArgs {
         help = localize(t!("help-booking-series-place")))]
     place: String,
     #[arg(long, value_parser = values::parse_person_id, value_name = "UUID",
-        help = localize(t!("help-patient-number-uuid-never")))]
+        help = localize(t!("help-patient-number")))]
     person: Option<Uuid>,
     #[arg(long, value_name = "N",
         help = localize(t!("help-booking-series-count")))]

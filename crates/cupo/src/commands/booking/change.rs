@@ -155,7 +155,7 @@ pub async fn run(context: &Context, change: &BookingChange) -> Result<Exit, Comm
                 commitment.as_ref().ok().map(|commitment| &commitment.transferred_from)
                 && !old.is_empty()
             {
-                context.print_notice(t!("cli-replaces-released", old));
+                context.print_notice(t!("cli-booking-replaces-released", old));
             }
             if let Some(id) = commitment
                 .ok()
@@ -239,7 +239,7 @@ async fn correct(
     let response = request!(context, send, BookingServiceClient::correct_booking, request)?;
     if !response.still_cancelled.is_empty() {
         let names = response.still_cancelled.join(", ");
-        context.print_notice(t!("cli-warning-visits-series", names));
+        context.print_notice(t!("cli-series-stays-cancelled", names));
     }
     context.print_changed(&request.name, response.revision)
 }

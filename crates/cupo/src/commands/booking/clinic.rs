@@ -20,7 +20,7 @@ pub enum ClinicCommand {
     #[command(about = localize(t!("clinic-help-messages")))]
     Messages {
         #[arg(value_parser = values::parse_clues, value_name = "CLUES",
-            help = localize(t!("help-facility-current-former")))]
+            help = localize(t!("help-facility-any-clues")))]
         clues: Clues,
         #[arg(value_parser = values::parse_commitment_id, value_name = "BOOKING",
             required_unless_present = "import",
@@ -34,10 +34,10 @@ pub enum ClinicCommand {
     #[command(about = localize(t!("clinic-help-pending")))]
     Pending {
         #[arg(value_parser = values::parse_clues, value_name = "CLUES",
-            help = localize(t!("help-facility-current-former")))]
+            help = localize(t!("help-facility-any-clues")))]
         clues: Clues,
         #[arg(long, value_parser = values::parse_person_id, value_name = "UUID",
-            help = localize(t!("help-patient-number-uuid-never")))]
+            help = localize(t!("help-patient-number")))]
         person: Option<Uuid>,
         #[arg(long, help = localize(t!("clinic-help-pending-unbooked")))]
         unbooked: bool,

@@ -166,7 +166,7 @@ impl ListedBooking {
         let number = name.map(|name| {
             last_segment(name)
                 .parse()
-                .map_err(|_| t!("cli-not-booking", name = format!("{name:?}")))
+                .map_err(|_| t!("cli-not-a-booking", name = format!("{name:?}")))
         });
         let request = field("request_id").to_owned();
         if number.is_none() && request.is_empty() {
@@ -219,7 +219,7 @@ fn parse_json_records(text: &str) -> Result<Vec<Record>, Texts<String>> {
                 (key, text)
             })
             .collect()),
-        other => Err(t!("cli-not-record", other)),
+        other => Err(t!("cli-not-a-json-object", other)),
     });
     fields.collect()
 }
@@ -259,7 +259,7 @@ fn parse_table_rows(
     match read.map(|skipped| warnings.prepend(skipped)).and_then(|()| errors.into_result(records)) {
         // A client with no bookings has an empty list.
         Err(TableError::Empty) => {
-            warnings.add(t!("cli-file-empty-nothing"));
+            warnings.add(t!("cli-nothing-to-compare"));
             Ok(Vec::new())
         }
         read => read.map_err(|error| error.explain().cause),

@@ -52,7 +52,7 @@ pub async fn write_slip(
     let mut booking = response.commitment.unwrap_or_default();
     if booking.status() != CommitmentStatus::Booked || booking.stranded {
         let id = booking.id;
-        return Err(LocalError::impossible(t!("cli-booking-not-active-slot", id)).into());
+        return Err(LocalError::impossible(t!("cli-booking-inactive", id)).into());
     }
     let teleconsultation = response.teleconsultation.unwrap_or_default();
     booking.id = first_booking_id(&teleconsultation).unwrap_or(booking.id);

@@ -49,7 +49,7 @@ pub enum ImportCommand {
 #[derive(Debug, Args)]
 pub struct FacilityArg {
     #[arg(value_parser = values::parse_clues, value_name = "CLUES",
-        help = localize(t!("help-facility-current-former")))]
+        help = localize(t!("help-facility-any-clues")))]
     clues: Clues,
 }
 

@@ -21,11 +21,11 @@ use uuid::Uuid;
 #[group(id = "whose", required = true, multiple = true, args = ["facility", "person"])]
 pub struct BookingListArgs {
     #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
-        help = localize(t!("help-only-facility")),
+        help = localize(t!("help-only-this-facility")),
         conflicts_with = "person")]
     pub facility: Option<Clues>,
     #[arg(long, value_parser = values::parse_person_id, value_name = "UUID",
-        help = localize(t!("help-only-person")))]
+        help = localize(t!("help-person-filter")))]
     pub person: Option<Uuid>,
     #[arg(long, value_parser = values::parse_relative_day, value_name = "YYYY-MM-DD",
         help = localize(t!("help-booking-list-day")), requires = "facility")]

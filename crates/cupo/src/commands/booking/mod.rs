@@ -46,7 +46,7 @@ pub enum BookingCommand {
     #[command(about = localize(t!("help-booking-stranded")))]
     Stranded {
         #[arg(value_parser = values::parse_clues, value_name = "CLUES",
-            help = localize(t!("help-facility-current-former")))]
+            help = localize(t!("help-facility-any-clues")))]
         clues: Clues,
         #[arg(long = "move", help = localize(t!("help-booking-stranded-moves")))]
         moves: bool,

@@ -104,7 +104,7 @@ fn print_unplaced_studies(context: &Context, response: &GetStrandedBookingsRespo
 }
 
 fn print_remaining(context: &Context, total: u32) {
-    context.print_notice(t!("cli-appointments-still-need", total));
+    context.print_notice(t!("cli-appointments-to-reschedule", total));
 }
 
 /// Returns the alternative slots for an appointment, best first.

@@ -58,7 +58,7 @@ pub enum MedicineCommand {
     #[command(about = localize(t!("care-help-medicine-shortages")))]
     Shortages {
         #[arg(long, value_name = "OC", value_parser = input::values::state::parse_number,
-            help = localize(t!("help-only-state-first-two")))]
+            help = localize(t!("help-state-filter")))]
         state: Option<u16>,
     },
 }

@@ -314,7 +314,8 @@ mod tests {
     fn loading_reply(id: u64) -> Reply {
         let metadata = [(api::health::LOADED_PERCENT_KEY.to_owned(), "40".to_owned())];
         let details = ErrorDetails::with_error_info("NOT_READY", "cupo.mx", metadata);
-        let status = Box::new(tonic::Status::with_error_details(Code::Unavailable, "", details));
+        let status =
+            Box::new(tonic::Status::with_error_details(tonic::Code::Unavailable, "", details));
         (format!("h:{id}"), Err(ClientError::Rejected { status, request: Uuid::nil() }))
     }
 

@@ -19,7 +19,7 @@ pub(super) fn parse_member(text: &str) -> Result<(u64, Address), ValueError> {
         let node = node.parse::<u64>().ok().filter(|node| *node > 0)?;
         Some((node, address.parse::<Address>().ok()?))
     });
-    parsed.ok_or_else(|| invalid(t!("input-write-each-member-1")))
+    parsed.ok_or_else(|| invalid(t!("input-invalid-member")))
 }
 
 /// Bootstraps the cluster and prints its members. If no members are given, all servers join.
@@ -65,7 +65,7 @@ pub async fn run(context: &Context, requested: Vec<(u64, Address)>) -> Result<Ex
 /// an older version causes a warning, as during any upgrade; every other cause fails the command.
 fn report_upgrade_failure(context: &Context, error: ClientError) -> Result<Exit, CommandError> {
     let Explanation { description, cause, .. } = error.explain();
-    context.print_notice(t!("cli-warning-cluster").into());
+    context.print_notice(t!("cli-init-level-not-raised").into());
     if error.reason() != Some(ErrorReason::UpgradeRefused) {
         return Err(error.into());
     }

@@ -79,7 +79,7 @@ pub struct PictureArgs {
 pub enum SigningKeyCommand {
     #[command(about = localize(t!("help-credential-key-new")))]
     New {
-        #[arg(long, value_name = "FILE", help = localize(t!("help-new-output-file-readable")))]
+        #[arg(long, value_name = "FILE", help = localize(t!("help-private-output-file")))]
         to: PathBuf,
     },
     #[command(about = localize(t!("help-credential-key-publish")))]
@@ -209,7 +209,7 @@ fn read_issued_credential(file: &Path) -> Result<(Bytes, u32, String), LocalErro
         let number = Bytes::copy_from_slice(number.as_bytes());
         Some((number, generation, json["until_date"].as_str()?.to_owned()))
     };
-    let problem = t!("cli-provide-output-cupo");
+    let problem = t!("cli-credential-json-expected");
     parsed().ok_or_else(|| files::invalid_file_error(file, problem.into()))
 }
 
@@ -314,7 +314,7 @@ fn today() -> Day {
 }
 
 fn to_day_number(date: LocalDate) -> Result<Day, LocalError> {
-    let out_of_range = || LocalError::impossible(t!("cli-outside-years-0-9999", date));
+    let out_of_range = || LocalError::impossible(t!("cli-year-out-of-range", date));
     Day::parse(&date.to_string()).ok_or_else(out_of_range)
 }
 

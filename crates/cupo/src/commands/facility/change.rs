@@ -25,7 +25,7 @@ use ledger::model::Clues;
 #[derive(Clone, Debug, Args)]
 pub struct FacilityOrService {
     #[arg(value_parser = values::parse_clues, value_name = "CLUES",
-        help = localize(t!("help-facility-current-former")))]
+        help = localize(t!("help-facility-any-clues")))]
     pub clues: Clues,
     #[arg(value_name = "CODE",
         help = localize(t!("help-facility-part-service")))]
@@ -37,7 +37,7 @@ pub struct FacilityOrService {
 #[command(group = ArgGroup::new("type").required(true).args(["specialty", "beds"]))]
 pub struct NewService {
     #[arg(value_parser = values::parse_clues, value_name = "CLUES",
-        help = localize(t!("help-facility-current-former")))]
+        help = localize(t!("help-facility-any-clues")))]
     clues: Clues,
     #[arg(value_name = "CODE",
         help = localize(t!("help-facility-new-service-service")))]
@@ -102,7 +102,7 @@ pub async fn add(context: &Context, new: &NewService) -> Result<Exit, CommandErr
         context.print_notice(match conflict {
             ServiceConflict::Closed => {
                 let reopen = format!("cupo facility reopen {service}");
-                t!("client-service-already-exists", reopen)
+                t!("client-service-closed", reopen)
             }
             ServiceConflict::WardExists => {
                 let confirm = format!("cupo facility confirm {service} --beds N");

@@ -17,7 +17,7 @@ use std::time::Duration;
 #[derive(Clone, Debug, Args)]
 pub struct Target {
     #[arg(value_parser = values::parse_clues, value_name = "CLUES",
-        help = localize(t!("help-facility-current-former")))]
+        help = localize(t!("help-facility-any-clues")))]
     clues: Clues,
     #[arg(value_name = "CODE", value_parser = clap::builder::NonEmptyStringValueParser::new(),
         help = localize(t!("diversion-help-ward")))]

@@ -20,7 +20,7 @@ use ledger::model::Clues;
 #[command(group(ArgGroup::new("change").required(true).multiple(true)))]
 pub struct EditArgs {
     #[arg(value_parser = values::parse_clues, value_name = "CLUES",
-        help = localize(t!("help-facility-current-former")))]
+        help = localize(t!("help-facility-any-clues")))]
     clues: Clues,
     #[arg(long, group = "change", value_name = "TEXT",
         help = localize(t!("help-facility-edit-telephone")))]
@@ -39,7 +39,7 @@ pub struct EditArgs {
 #[derive(Clone, Debug, Args)]
 pub struct ResizeArgs {
     #[arg(value_parser = values::parse_clues, value_name = "CLUES",
-        help = localize(t!("help-facility-current-former")))]
+        help = localize(t!("help-facility-any-clues")))]
     clues: Clues,
     #[arg(value_name = "CODE", help = localize(t!("help-service-code")))]
     service: String,

@@ -130,7 +130,7 @@ pub async fn run(context: &Context, args: &Import, today: Moment) -> Result<Exit
         context.print_notice(t!("import-rows-of-other-states", count = counts.other_states));
     }
     if omitted > 0 {
-        context.print_notice(t!("cli-report-more-lines", left = omitted));
+        context.print_notice(t!("cli-report-truncated", left = omitted));
     }
     print_undo_hint(context, start).await;
     Ok(if catalogue.has_rejections() { Exit::Other } else { Exit::Success })
@@ -341,7 +341,7 @@ impl ImportCounts {
     /// Formats the counts for display.
     fn summary(self, dry_run: bool) -> Texts<String> {
         let Self { rows, imported, unchanged, warned, skipped, rejected_rows, .. } = self;
-        let texts = if dry_run { t!("cli-imported") } else { t!("cli-imported-2") };
+        let texts = if dry_run { t!("cli-imported") } else { t!("cli-were-imported") };
         let old = match unchanged {
             0 => Texts::default(),
             _ => {
@@ -349,7 +349,7 @@ impl ImportCounts {
             }
         };
         t!(
-            "cli-rows-skipped-rejected",
+            "cli-import-totals",
             rows,
             verb = texts,
             imported,

@@ -16,12 +16,12 @@ use output::tables;
 #[derive(Clone, Debug, Args)]
 pub struct FacilityListArgs {
     #[arg(long, value_name = "OC", value_parser = parse_state_filter,
-        help = localize(t!("help-only-state-first-two")))]
+        help = localize(t!("help-state-filter")))]
     pub state: Option<String>,
     #[arg(long, default_value = "", hide_default_value = true, value_name = "IMB",
-        help = localize(t!("help-only-institution-imb")))]
+        help = localize(t!("help-institution-filter")))]
     pub institution: String,
-    #[arg(long, value_enum, help = localize(t!("help-kind-care")), hide_possible_values = true,
+    #[arg(long, value_enum, help = localize(t!("help-kind-of-care")), hide_possible_values = true,
         value_name = "bed|outpatient|teleconsultation")]
     pub kind: Option<Kind>,
     #[arg(long,

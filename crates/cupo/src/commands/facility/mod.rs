@@ -42,13 +42,13 @@ pub enum FacilityCommand {
     #[command(alias = "get", about = localize(t!("help-facility-get")))]
     Show {
         #[arg(value_parser = values::parse_clues, value_name = "CLUES",
-            help = localize(t!("help-facility-current-former")))]
+            help = localize(t!("help-facility-any-clues")))]
         clues: Clues,
     },
     #[command(about = localize(t!("help-facility-watch")))]
     Watch {
         #[arg(value_parser = values::parse_clues, value_name = "CLUES",
-            help = localize(t!("help-facility-current-former")))]
+            help = localize(t!("help-facility-any-clues")))]
         clues: Clues,
         #[arg(long, value_name = "N", help = localize(t!("help-start-after-revision")))]
         after_revision: Option<u64>,
@@ -62,7 +62,7 @@ pub enum FacilityCommand {
     #[command(about = localize(t!("help-facility-confirm")))]
     Confirm {
         #[arg(value_parser = values::parse_clues, value_name = "CLUES",
-            help = localize(t!("help-facility-current-former")))]
+            help = localize(t!("help-facility-any-clues")))]
         clues: Clues,
         #[arg(value_name = "CODE", help = localize(t!("help-service-code")))]
         service: String,
@@ -84,7 +84,7 @@ pub enum FacilityCommand {
     #[command(about = localize(t!("diversion-help-capabilities")))]
     Capabilities {
         #[arg(value_parser = values::parse_clues, value_name = "CLUES",
-            help = localize(t!("help-facility-current-former")))]
+            help = localize(t!("help-facility-any-clues")))]
         clues: Clues,
     },
     #[command(about = localize(t!("diversion-help-suspend")))]
@@ -114,7 +114,7 @@ pub enum FacilityCommand {
     #[command(about = localize(t!("care-help-preparation")))]
     Preparation {
         #[arg(value_parser = values::parse_clues, value_name = "CLUES",
-            help = localize(t!("help-facility-current-former")))]
+            help = localize(t!("help-facility-any-clues")))]
         clues: Clues,
         #[arg(value_name = "CODE", help = localize(t!("help-service-code")))]
         service: String,
@@ -124,7 +124,7 @@ pub enum FacilityCommand {
     #[command(about = localize(t!("help-facility-intake")))]
     Intake {
         #[arg(value_parser = values::parse_clues, value_name = "CLUES",
-            help = localize(t!("help-facility-current-former")))]
+            help = localize(t!("help-facility-any-clues")))]
         clues: Clues,
         #[arg(value_name = "CODE", help = localize(t!("help-service-code")))]
         service: String,

@@ -16,7 +16,7 @@ use output::tables;
 #[derive(Clone, Debug, Args)]
 pub struct QueueArgs {
     #[arg(value_parser = values::parse_clues, value_name = "CLUES",
-        help = localize(t!("help-facility-current-former")))]
+        help = localize(t!("help-facility-any-clues")))]
     clues: Clues,
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..),
         help = localize(t!("help-facility-queue-per-hour")))]

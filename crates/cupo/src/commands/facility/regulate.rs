@@ -14,7 +14,7 @@ use ledger::model::Clues;
 #[derive(Clone, Debug, Args)]
 pub struct RegulateArgs {
     #[arg(value_parser = values::parse_clues, value_name = "CLUES",
-        help = localize(t!("help-facility-current-former")))]
+        help = localize(t!("help-facility-any-clues")))]
     clues: Clues,
     #[arg(long, help = localize(t!("help-facility-regulate-end")))]
     end: bool,

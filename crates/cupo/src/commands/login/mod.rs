@@ -145,7 +145,7 @@ fn read_token(file: &Path) -> Result<Tokens, LocalError> {
 
 /// Returns the error for a file that does not contain a token.
 pub(super) fn no_token_error(file: &Path) -> LocalError {
-    let problem = t!("cli-not-token-jwt").into();
+    let problem = t!("cli-not-a-token").into();
     files::invalid_file_error(file, problem)
 }
 
@@ -181,7 +181,7 @@ fn device_flow(settings: &ProviderSession) -> Result<Tokens, LocalError> {
         provider.start_device_flow(&settings.scope, resource, &pkce).map_err(sign_in_error)?;
     let address = authorization.verification_url();
     let code = authorization.code();
-    let notice = t!("notice-open-browser-confirm-code", address, code);
+    let notice = t!("notice-confirm-device-code", address, code);
     print_stderr(&notice.into_language(process::current()));
     provider.await_tokens(&authorization, &pkce).map_err(sign_in_error)
 }

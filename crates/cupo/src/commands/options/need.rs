@@ -39,7 +39,7 @@ pub enum Kind {
 #[derive(Clone, Debug, Args)]
 pub struct NeedArgs {
     #[arg(long, value_enum, ignore_case = true, hide_possible_values = true,
-        help = localize(t!("help-kind-care")),
+        help = localize(t!("help-kind-of-care")),
         value_name = "bed|outpatient|teleconsultation")]
     pub kind: Kind,
     #[arg(long, value_name = "general|intensive|emergency|…", value_parser = values::parse_bed_area,

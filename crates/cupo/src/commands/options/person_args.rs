@@ -60,7 +60,7 @@ fn parse_temporary_id(text: &str) -> Result<TemporaryIdentifier, ValueError> {
         let fits = (1..=identity::limits::TEMPORARY_CHARACTERS_MAX).contains(&label.len());
         fits.then(|| TemporaryIdentifier { kind: kind.into(), clues, label: label.to_owned() })
     };
-    parsed().ok_or_else(|| invalid(t!("cli-write-newborn-ocimb000123")))
+    parsed().ok_or_else(|| invalid(t!("cli-temporary-identifier-format")))
 }
 
 /// Maximum size of a CURP file, in bytes: one line plus whitespace.

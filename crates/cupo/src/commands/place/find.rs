@@ -47,10 +47,10 @@ pub struct FindArgs {
         help = localize(t!("help-place-find-within")))]
     pub within: Option<u32>,
     #[arg(long = "institution", value_name = "IMB",
-        help = localize(t!("help-only-institution-imb")))]
+        help = localize(t!("help-institution-filter")))]
     pub institutions: Vec<String>,
     #[arg(long, value_parser = values::parse_person_id, value_name = "UUID", group = "patient",
-        help = localize(t!("help-patient-number-uuid-never")))]
+        help = localize(t!("help-patient-number")))]
     pub person: Option<Uuid>,
     #[arg(long, value_parser = choices::triage, value_name = "COLOUR",
         help = localize(t!("help-triage-level")))]
@@ -134,7 +134,7 @@ pub async fn run(context: &Context, args: &FindArgs) -> Result<Exit, CommandErro
     print_plan(context, remedies.plan.as_ref());
     if !remedies.waiting_list.is_empty() {
         let command = wait_command(&remedies.waiting_list, person);
-        context.print_notice(t!("cli-wait-place-nearest-clinic", command));
+        context.print_notice(t!("cli-suggest-waiting-list", command));
     }
     Ok(if response.candidates.is_empty() { Exit::NoCapacity } else { Exit::Success })
 }

@@ -125,11 +125,11 @@ async fn print_next_day(context: &Context, request: &ListSlotsRequest) -> Result
     let end = request.latest_time.and_then(|end| api::time::moment("day", &end).ok());
     let from = end.filter(|end| *end > tables::now()).and_then(timestamp);
     let texts = if let Some(date) = first_free_date(context, request, from).await? {
-        t!("cli-next-date-free-slot", date)
+        t!("cli-next-free-date", date)
     } else if let Some(date) = first_free_date(context, request, None).await? {
         t!("cli-no-later-date-free", date)
     } else {
-        t!("cli-no-date-free-slot").into()
+        t!("cli-no-free-date").into()
     };
     context.print_notice(texts);
     Ok(())

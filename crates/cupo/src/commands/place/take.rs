@@ -27,19 +27,19 @@ use uuid::Uuid;
 #[derive(Clone, Debug, Args)]
 pub struct ReservationArgs {
     #[arg(required = true, value_name = "PLACE",
-        help = localize(t!("help-places-order-preference")))]
+        help = localize(t!("help-candidate-places")))]
     pub places: Vec<String>,
     #[arg(long, value_name = "PLACE,…",
         help = localize(t!("help-place-taking-also")))]
     pub also: Vec<String>,
     #[arg(long, value_parser = values::parse_person_id, value_name = "UUID",
-        help = localize(t!("help-patient-number-uuid-never")))]
+        help = localize(t!("help-patient-number")))]
     pub person: Option<Uuid>,
     #[arg(long, value_parser = choices::triage, value_name = "COLOUR",
         help = localize(t!("help-triage-level")))]
     pub triage: Option<i32>,
     #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
-        value_parser = arrival_seconds_parser(), help = localize(t!("help-how-long-bed-reserved")))]
+        value_parser = arrival_seconds_parser(), help = localize(t!("help-reservation-seconds")))]
     pub arrival_seconds: u32,
     #[arg(long, value_name = "REASON", help = localize(t!("help-declare-overcapacity-no")))]
     pub overcapacity: Option<String>,
@@ -98,7 +98,7 @@ pub struct TransferArgs {
         help = localize(t!("help-place-booking-places-places")))]
     pub places: Vec<String>,
     #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "N",
-        value_parser = arrival_seconds_parser(), help = localize(t!("help-how-long-bed-reserved")))]
+        value_parser = arrival_seconds_parser(), help = localize(t!("help-reservation-seconds")))]
     pub arrival_seconds: u32,
     #[arg(long, conflicts_with = "arrival_seconds",
         help = localize(t!("help-place-booking-places-following")))]
@@ -263,7 +263,7 @@ async fn print_grants(
     }
     if commitments.iter().any(|entry| entry.modality != 0) {
         for Commitment { name, .. } in commitments.iter().filter(|entry| entry.modality == 0) {
-            context.print_notice(t!("cli-warning-not", name));
+            context.print_notice(t!("cli-teleconsultation-time-differs", name));
         }
     }
     Ok(Exit::Success)

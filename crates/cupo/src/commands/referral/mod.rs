@@ -45,12 +45,12 @@ pub enum ReferralCommand {
         #[arg(long, value_parser = choices::triage, value_name = "COLOUR",
             required_unless_present = "findings", help = localize(t!("help-triage-level")))]
         triage: Option<i32>,
-        #[arg(long, value_name = "FILE|-", help = localize(t!("help-triage-findings-toml")))]
+        #[arg(long, value_name = "FILE|-", help = localize(t!("help-triage-findings")))]
         findings: Option<PathBuf>,
     },
     #[command(about = localize(t!("help-referral-suggest")))]
     Suggest {
-        #[arg(long, value_name = "FILE|-", help = localize(t!("help-triage-findings-toml")))]
+        #[arg(long, value_name = "FILE|-", help = localize(t!("help-triage-findings")))]
         findings: PathBuf,
     },
     #[command(about = localize(t!("help-referral-findings-sample")))]
@@ -147,7 +147,7 @@ pub enum ReferralCommand {
     #[command(about = localize(t!("help-referral-offers")))]
     Offers {
         #[arg(value_parser = values::parse_clues, value_name = "CLUES",
-            help = localize(t!("help-facility-current-former")))]
+            help = localize(t!("help-facility-any-clues")))]
         clues: Clues,
         #[arg(long, help = localize(t!("help-referral-offers-routine")))]
         routine: bool,
@@ -163,7 +163,7 @@ pub enum ReferralCommand {
             help = localize(t!("help-referral-returns-by")))]
         by: Option<Clues>,
         #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
-            help = localize(t!("help-clues-referring-facility")))]
+            help = localize(t!("help-origin-clues")))]
         origin: Option<Clues>,
         /// Pagination options.
         #[command(flatten)]
@@ -178,10 +178,10 @@ pub struct ReferralRequest {
     #[command(flatten)]
     pub need: NeedArgs,
     #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
-        help = localize(t!("help-clues-referring-facility")))]
+        help = localize(t!("help-origin-clues")))]
     pub origin: Option<Clues>,
     #[arg(long, value_parser = values::parse_person_id, value_name = "UUID", group = "patient",
-        help = localize(t!("help-patient-number-uuid-never")))]
+        help = localize(t!("help-patient-number")))]
     pub person: Option<Uuid>,
     #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
         help = localize(t!("help-referral-request-known-at")))]
@@ -192,7 +192,7 @@ pub struct ReferralRequest {
     #[arg(long, value_parser = choices::triage, value_name = "COLOUR",
         help = localize(t!("help-triage-level")))]
     pub triage: Option<i32>,
-    #[arg(long, value_name = "FILE|-", help = localize(t!("help-triage-findings-toml")))]
+    #[arg(long, value_name = "FILE|-", help = localize(t!("help-triage-findings")))]
     pub findings: Option<PathBuf>,
     #[arg(long, requires = "patient", help = localize(t!("help-referral-request-another")))]
     pub another: bool,
@@ -202,7 +202,7 @@ pub struct ReferralRequest {
 #[derive(Clone, Debug, Args)]
 pub struct ReferralListArgs {
     #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
-        help = localize(t!("help-clues-referring-facility")))]
+        help = localize(t!("help-origin-clues")))]
     pub origin: Option<Clues>,
     #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
         help = localize(t!("help-referral-list-asked")))]
@@ -217,7 +217,7 @@ pub struct ReferralListArgs {
     #[arg(long, help = localize(t!("help-referral-list-without-people")))]
     pub without_people: bool,
     #[arg(long, value_name = "OC", value_parser = values::parse_state,
-        help = localize(t!("help-only-state-first-two")))]
+        help = localize(t!("help-state-filter")))]
     pub state: Option<String>,
     /// Pagination options.
     #[command(flatten)]

@@ -45,7 +45,7 @@ impl Destination {
     pub fn channel(&self, outbox: &Path) -> Result<Channel, CommandError> {
         match self {
             Self { to: Some(file), .. } if absolute(file).ok() == absolute(outbox).ok() => {
-                Err(LocalError::impossible(t!("cli-outbox-same-file")).into())
+                Err(LocalError::impossible(t!("cli-destination-is-outbox")).into())
             }
             Self { to: Some(file), .. } => Ok(Channel::File(file.clone())),
             Self { webhook: Some(address), secret: Some(file), .. } => {
@@ -75,12 +75,12 @@ pub(crate) fn mail_channel(
     to: &str,
 ) -> Result<Channel, Message> {
     if !SmtpClient::is_mailbox(from) {
-        return Err(t!("cli-mail-must-bare-address"));
+        return Err(t!("cli-invalid-mail-from"));
     }
     if !to.contains(PERSON_PLACEHOLDER)
         || !SmtpClient::is_mailbox(&to.replace(PERSON_PLACEHOLDER, "0"))
     {
-        return Err(t!("cli-mail-must-address-contains"));
+        return Err(t!("cli-invalid-mail-to"));
     }
     Ok(Channel::Mail(SmtpClient::new(server, login, from)?, to.to_owned()))
 }

@@ -37,7 +37,7 @@ pub struct Remind {
     #[command(flatten)]
     destination: Destination,
     #[arg(long, value_parser = values::parse_clues, value_name = "CLUES",
-        help = localize(t!("help-only-facility")))]
+        help = localize(t!("help-only-this-facility")))]
     facility: Option<Clues>,
     #[arg(long, value_name = "48,3", value_delimiter = ',',
         default_values_t = REMINDER_HOURS_DEFAULT, hide_default_value = true,

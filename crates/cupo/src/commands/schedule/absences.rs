@@ -52,7 +52,7 @@ pub async fn run(context: &Context, args: &AbsencesArgs) -> Result<Exit, Command
     let mut before = args.of.get_schedules(context).await?.schedules;
     before.retain(|schedule| absences::concerns(schedule, practitioner));
     if before.is_empty() {
-        context.print_notice(t!("cli-practitioner-no-shift-check", number = practitioner));
+        context.print_notice(t!("cli-unknown-practitioner", number = practitioner));
         return Ok(Exit::NotFound);
     } else if absences.is_none() && !args.undo && !args.clear {
         return list(context, &before, practitioner);

@@ -22,7 +22,7 @@ pub(crate) async fn read(
         context.with_warnings(|warnings| shifts::read_shifts(&bytes, facility, warnings))?;
     let is_other = |name: &&String| facility.is_some_and(|clues| !name.contains(clues.as_str()));
     if let Some(other) = table.keys().find(is_other) {
-        context.print_notice(t!("cli-warning-clues-column", other));
+        context.print_notice(t!("cli-file-names-other-facility", other));
     }
     let facilities = table.keys().filter_map(|name| Clues::parse(name.clues()).ok());
     let existing = fetch_service_names(context, facilities.collect()).await?;

@@ -38,7 +38,7 @@ pub enum CalendarCommand {
     #[command(about = localize(t!("help-schedule-calendar-recompute")))]
     Recompute {
         #[arg(value_parser = values::parse_clues, value_name = "CLUES",
-            help = localize(t!("help-facility-current-former")),
+            help = localize(t!("help-facility-any-clues")),
             required_unless_present_any = ["all", "institution"])]
         clues: Option<Clues>,
         #[arg(value_name = "CODE", help = localize(t!("help-schedule-recompute-service")))]
@@ -47,7 +47,7 @@ pub enum CalendarCommand {
             help = localize(t!("help-schedule-recompute-all")))]
         all: bool,
         #[arg(long, value_parser = choices::parse_institution, value_name = "IMS",
-            conflicts_with = "clues", help = localize(t!("help-only-institution-imb")))]
+            conflicts_with = "clues", help = localize(t!("help-institution-filter")))]
         institution: Option<String>,
         /// Whether to only preview the change, and whether it may remove booked slots.
         #[command(flatten)]
@@ -110,7 +110,7 @@ pub async fn run(context: &Context, command: &CalendarCommand) -> Result<Exit, C
             }
             context.print_table(&schedules::AFFECTED, &rows)?;
             context.print_notice(t!(
-                "cli-services-appointments",
+                "cli-schedule-check-totals",
                 answers_count = responses.len(),
                 appointments = count
             ));
@@ -222,7 +222,7 @@ async fn show_or_set_holidays(
     };
     let response = request!(context, send, CatalogueServiceClient::put_institution, request)?;
     let command = format!("cupo schedule recompute --institution {code} --dry-run");
-    context.print_notice(t!("cli-holidays-apply-days", count, command));
+    context.print_notice(t!("cli-holidays-need-recompute", count, command));
     print_undo_hint(context, Some(response.revision)).await;
     context.print_changed(&name, response.revision)
 }

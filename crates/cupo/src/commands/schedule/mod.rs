@@ -52,7 +52,7 @@ pub enum ScheduleCommand {
 #[derive(Clone, Debug, Args)]
 pub struct WindowArgs {
     #[arg(value_parser = values::parse_clues, value_name = "CLUES",
-        help = localize(t!("help-facility-current-former")))]
+        help = localize(t!("help-facility-any-clues")))]
     pub clues: Clues,
     #[arg(value_name = "CODE", help = localize(t!("help-service-code")))]
     pub service: String,

@@ -46,7 +46,7 @@ pub enum RecurringCommand {
 #[derive(Debug, Args)]
 pub struct ServiceSelection {
     #[arg(value_parser = values::parse_clues, value_name = "CLUES",
-        help = localize(t!("help-facility-current-former")))]
+        help = localize(t!("help-facility-any-clues")))]
     pub(crate) clues: Clues,
     #[arg(value_name = "CODE",
         help = localize(t!("help-schedule-services-service")))]
@@ -68,7 +68,7 @@ pub struct ImpactOptions {
 #[derive(Debug, Args)]
 pub struct PublishArgs {
     #[arg(value_parser = values::parse_clues, value_name = "CLUES",
-        required_unless_present = "file", help = localize(t!("help-facility-current-former")))]
+        required_unless_present = "file", help = localize(t!("help-facility-any-clues")))]
     clues: Option<Clues>,
     #[arg(value_name = "CODE", required_unless_present = "file",
         help = localize(t!("help-service-code")))]
@@ -288,9 +288,7 @@ pub async fn run(context: &Context, command: &RecurringCommand) -> Result<Exit, 
             print_changes(context, &responses, args.care.preview)?;
             if responses.is_empty() {
                 match args.practitioner {
-                    Some(number) => {
-                        context.print_notice(t!("cli-practitioner-no-shift-check", number))
-                    }
+                    Some(number) => context.print_notice(t!("cli-unknown-practitioner", number)),
                     None => context.print_notice(t!("notice-no-results").into()),
                 }
                 return Ok(Exit::NotFound);
@@ -355,7 +353,7 @@ fn report_partial_failure(
 ) -> Result<(), CommandError> {
     if total > 1 {
         context.print_notice(t!(
-            "cli-stopped-services-changed",
+            "cli-stopped-at-service",
             service,
             done_count = done.len(),
             all = total

@@ -27,7 +27,7 @@ pub struct CalendarOwner {
         help = localize(t!("help-subscription-owner-service")))]
     service: Option<String>,
     #[arg(long, value_parser = values::parse_person_id, value_name = "UUID",
-        help = localize(t!("help-patient-number-uuid-never")))]
+        help = localize(t!("help-patient-number")))]
     person: Option<Uuid>,
 }
 

@@ -182,23 +182,23 @@ impl Explain for BackupError {
             Self::UnusableDirectory { directory, reason } => Explanation::new(
                 Exit::Other,
                 "COPY_DIRECTORY",
-                t!("cli-cannot-use-2", directory),
+                t!("cli-directory-unusable", directory),
                 Texts::untranslated(reason),
-                t!("cli-check-permissions-free"),
+                t!("cli-backup-unwritable-remedy"),
             ),
             Self::Corrupt { directory, corruption } => Explanation::new(
                 Exit::Other,
                 "COPY_DAMAGED",
                 t!("cli-backup-corrupt", directory),
                 Texts::untranslated(corruption),
-                t!("cli-create-another-empty"),
+                t!("cli-backup-corrupt-remedy"),
             ),
             Self::NotFound { directory } => Explanation::new(
                 Exit::NotFound,
                 "NO_COPY",
                 t!("cli-no-backup", directory),
                 Texts::default(),
-                t!("cli-create-cupo-snapshot", directory),
+                t!("cli-no-backup-remedy", directory),
             ),
         }
     }

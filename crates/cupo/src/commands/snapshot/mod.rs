@@ -33,7 +33,7 @@ pub enum SnapshotCommand {
         to: Option<PathBuf>,
         #[arg(long, default_value_t = Jurisdiction::MEXICO, hide_default_value = true,
             value_parser = values::parse_jurisdiction, value_name = "MX", requires = "to",
-            help = localize(t!("help-country-where-stored")))]
+            help = localize(t!("help-storage-jurisdiction")))]
         jurisdiction: Jurisdiction,
     },
     #[command(about = localize(t!("help-snapshot-verify")))]
@@ -115,7 +115,7 @@ async fn verify(context: &Context) -> Result<bool, CommandError> {
     // Verification reads the whole journal, which can take longer than a call's timeout, so poll
     // the servers that are still verifying.
     if responses.iter().any(is_still_verifying) {
-        context.print_notice(t!("notice-servers-verifying-all-data").into());
+        context.print_notice(t!("notice-verifying-data").into());
     }
     while responses.iter().any(is_still_verifying) {
         let verifying = responses.iter().filter(|response| is_still_verifying(response));

@@ -252,21 +252,21 @@ impl Explain for RestoreRejection {
                 "CLUSTER_ALIVE",
                 t!("cli-cluster-still-running"),
                 Texts::untranslated(details),
-                t!("cli-replace-lost-node-new"),
+                t!("cli-cluster-running-remedy"),
             ),
             Self::LossNotAccepted { until } => Explanation::new(
                 Exit::Usage,
                 "LOSS_NOT_ACCEPTED",
-                t!("cli-nothing-written"),
-                t!("cli-writes-acknowledged-after", until),
-                t!("cli-another-disk-newer-backup"),
+                t!("cli-restore-needs-accept-loss"),
+                t!("cli-restore-may-lose-writes", until),
+                t!("cli-restore-loss-remedy"),
             ),
             Self::RollbackNotAccepted { until, known } => Explanation::new(
                 Exit::Usage,
                 "LOSS_NOT_ACCEPTED",
-                t!("cli-nothing-written"),
+                t!("cli-restore-needs-accept-loss"),
                 t!("recovery-rollback-loss", until, known),
-                t!("cli-another-disk-newer-backup"),
+                t!("cli-restore-loss-remedy"),
             ),
         }
     }

@@ -1,11 +1,10 @@
 //! Lists accounts.
 
-use super::AccountManager;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::ACCOUNTS_PER_CALL_MAX;
-use crate::pagination::{filter_fingerprint, page_size};
-use crate::services::catalogue::encode_page_token;
+use crate::pagination::{encode_page_token, filter_fingerprint, page_size};
+use crate::people::accounts::AccountManager;
 use crate::state::GatewayState;
 use api::convert::account::account_message;
 use api::{names, v1};

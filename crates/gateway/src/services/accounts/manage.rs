@@ -1,10 +1,9 @@
 //! Invites, re-invites and revokes accounts, and sets their jobs and permissions.
 
-use super::staff_accounts;
-use crate::access::{Authentication, CallerIdentity};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::ACCOUNTS_PER_CALL_MAX;
+use crate::people::accounts::{AccountManager, staff_accounts};
 use crate::state::GatewayState;
 use api::convert::account::{
     account_message, parse_holder_name, parse_job, parse_role, parse_username,
@@ -16,8 +15,7 @@ use api::{FieldError, MutatingRequest, Problem, names, v1};
 use auth::accounts::StaffAccounts;
 use i18n::t;
 use ledger::model::{
-    AccountProfile, AccountStatus, Author, FacilityId, Permission, PermissionReason, Permissions,
-    Revision, Role, Username,
+    AccountProfile, AccountStatus, Permission, PermissionReason, Permissions, Revision, Username,
 };
 use ledger::operations::{
     EndTakenPermission, InviteAccount, ReinviteAccount, RevokeAccount, SetAccountJob,
@@ -28,30 +26,7 @@ use replica::Consistency;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-/// A caller who manages accounts.
-#[derive(Clone, Copy)]
-pub(crate) struct AccountManager {
-    author: Author,
-    /// The only facility whose accounts they manage; `None` for an operator.
-    pub facility: Option<FacilityId>,
-}
-
 impl AccountManager {
-    /// Returns the caller as a manager, if they are one.
-    pub fn from_caller(caller: &CallerIdentity, view: &View) -> Option<Self> {
-        let author = caller.author?;
-        if author.role == Role::Operator {
-            return Some(Self { author, facility: None });
-        }
-        // Any nurse may hold a token with the facility role. If that were enough to manage
-        // accounts, the nurse could take over a colleague's account and keep using it after the
-        // token expires.
-        let is_token = matches!(caller.authentication, Authentication::Token(_));
-        let works_at = if is_token { None } else { caller.facility };
-        let works_at = works_at.and_then(|clues| view.resolve_clues(&clues));
-        Some(Self { author, facility: Some(view.managed_facility(author, works_at)?) })
-    }
-
     /// Parses and checks one account of a request.
     fn parse_account(
         self,

@@ -4,13 +4,8 @@ mod list;
 mod manage;
 mod sign_in;
 
-pub(super) use manage::AccountManager;
-
-use crate::errors::ApiError;
 use crate::state::GatewayState;
-use api::v1::ErrorReason;
 use api::v1::account_service_server::AccountService;
-use auth::accounts::StaffAccounts;
 use std::sync::Arc;
 
 /// The account service.
@@ -32,11 +27,4 @@ impl AccountService for AccountHandler {
         accept_invitation(&AcceptInvitationRequest) -> AccountSession = sign_in::accept_invitation;
         sign_in_to_account(&SignInToAccountRequest) -> AccountSession = sign_in::sign_in;
     }
-}
-
-/// Returns this node's keys and settings for accounts.
-pub(super) fn staff_accounts(gateway: &GatewayState) -> Result<Arc<StaffAccounts>, ApiError> {
-    let authenticator = gateway.settings.authenticator.as_ref();
-    let accounts = authenticator.and_then(|authenticator| authenticator.staff_accounts());
-    Ok(accounts.ok_or(ErrorReason::AccountsDisabled)?)
 }

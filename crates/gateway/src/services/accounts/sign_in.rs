@@ -2,9 +2,9 @@
 //!
 //! Passwords and codes stop at this node. The log gets only encrypted credentials and time steps.
 
-use super::staff_accounts;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
+use crate::people::accounts::staff_accounts;
 use crate::state::GatewayState;
 use api::convert::account::{account_message, parse_username};
 use api::convert::request;

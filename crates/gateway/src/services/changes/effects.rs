@@ -1,6 +1,6 @@
 //! Describes a change by comparing the ledger before and after it.
 
-use crate::services::schedules::unblocked_future_slots;
+use crate::schedules::unblocked_future_slots;
 use api::{time, v1};
 use ledger::limits::UNDO_SECONDS;
 use ledger::model::{

@@ -1,20 +1,17 @@
 //! The change service: lists, previews and undoes changes that destroy data or affect many people.
 
-mod copy;
 mod effects;
 mod messages;
 mod obstacles;
 mod preview;
 mod undo;
 
-pub(super) use copy::apply_to_copy;
-
-use super::catalogue::encode_page_token;
 use crate::access::operations::change_resource;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::PAGE_SIZE_MAX;
 use crate::pagination;
+use crate::pagination::encode_page_token;
 use crate::state::GatewayState;
 use api::{FieldError, Problem, names, v1};
 use ledger::model::{ChangeKind, RecentChange, Revision};

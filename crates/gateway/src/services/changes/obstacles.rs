@@ -1,8 +1,8 @@
 //! Finds the appointments that keep an undo from restoring a clinic.
 
-use super::copy::apply_to_copy;
+use crate::rehearsal::apply_to_copy;
+use crate::schedules::{shifted_appointments, slots_for_undo};
 use crate::search::slots::service_zone;
-use crate::services::schedules::{shifted_appointments, slots_for_undo};
 use api::{names, time, v1};
 use ledger::limits::LISTED_CONFLICTS_MAX;
 use ledger::model::{Revision, UndoSubject};

@@ -1,13 +1,14 @@
 //! Previews a change by applying its own operation to a copy of the ledger.
 
-use super::copy::apply_to_copy;
 use super::effects::Comparison;
 use super::{messages, undo};
 use crate::access::operations::accessed_resources;
 use crate::admission::{CallContext, SearchKind};
 use crate::blocking::spawn_blocking;
+use crate::catalogue::operations::{close_operation, close_service_operation, merge_operation};
 use crate::errors::ApiError;
-use crate::services::{catalogue, people, policies};
+use crate::people::affiliations;
+use crate::rehearsal::apply_to_copy;
 use crate::state::GatewayState;
 use api::convert::care::medicine;
 use api::convert::{policy, schedule};
@@ -51,11 +52,11 @@ pub(super) async fn run(
 
 fn parse(gateway: &GatewayState, view: &View, change: &Change) -> Result<Operation, ApiError> {
     Ok(match change {
-        Change::PutPolicy(input) => policies::put_operation(view, input)?,
-        Change::FeedAffiliations(input) => people::next_feed_operation(gateway, view, input)?,
-        Change::CloseFacility(input) => catalogue::close_operation(view, input)?,
-        Change::CloseFacilityService(input) => catalogue::close_service_operation(view, input)?,
-        Change::MergeFacility(input) => catalogue::merge_operation(view, input)?,
+        Change::PutPolicy(input) => policy::parse_put(view, input)?,
+        Change::FeedAffiliations(input) => affiliations::next_feed_operation(gateway, view, input)?,
+        Change::CloseFacility(input) => close_operation(view, input)?,
+        Change::CloseFacilityService(input) => close_service_operation(view, input)?,
+        Change::MergeFacility(input) => merge_operation(view, input)?,
         Change::ImportMedicines(input) => {
             let medicines = medicine::parse_medicines(&input.medicines)?;
             Operation::PutMedicines(PutMedicines { medicines })

@@ -4,7 +4,7 @@ use super::messages;
 use crate::admission::CallContext;
 use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
-use crate::services::schedules::slots_for_undo;
+use crate::schedules::slots_for_undo;
 use crate::state::GatewayState;
 use api::v1::{self, ErrorReason};
 use ledger::model::{Moment, Revision};

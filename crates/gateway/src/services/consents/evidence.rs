@@ -3,9 +3,9 @@
 use super::withdrawal_response;
 use crate::access::{CallerIdentity, CareParties, Resource};
 use crate::admission::CallContext;
+use crate::citizens::sign_in;
 use crate::errors::ApiError;
-use crate::services::messages::codes::CodeContext;
-use crate::services::sign_in;
+use crate::messaging::codes::CodeContext;
 use crate::state::GatewayState;
 use api::convert::{person, request};
 use api::v1::ErrorReason;
@@ -113,8 +113,8 @@ async fn verify_credential(
     let holder = sign_in::scanned_card_holder(gateway, &view, code).map_err(|error| match error
         .reason()
     {
-        ErrorReason::SignInNotOffered => credential_error(t!("api-server-cannot-verify")),
-        _ => credential_error(t!("api-credential-misread-no")),
+        ErrorReason::SignInNotOffered => credential_error(t!("api-credentials-unverifiable")),
+        _ => credential_error(t!("api-credential-invalid")),
     })?;
     Ok(call.with_caller(CallerIdentity {
         person: Some(holder),
@@ -129,21 +129,21 @@ fn credential_error(texts: Message) -> FieldError {
 
 /// Rejects the call if the scanned credential (health card) belongs to someone other than `person`,
 /// who is giving consent.
-pub(crate) fn check_holder(
+pub(super) fn check_holder(
     call: &CallContext,
     view: &View,
     person: PersonId,
 ) -> Result<(), FieldError> {
     let person = view.person(person).map_or(person, |(current, _)| current);
     if call.caller.credential_presented && call.caller.person != Some(person) {
-        return Err(credential_error(t!("api-credential-belongs-another")));
+        return Err(credential_error(t!("api-credential-of-other-person")));
     }
     Ok(())
 }
 
 /// Parses the channel and witness of a consent statement. If the statement names no witness and the
 /// caller scanned the patient's health card, the caller is the witness.
-pub(crate) fn consent_statement(
+pub(super) fn consent_statement(
     call: &CallContext,
     statement: Option<&v1::Utterance>,
 ) -> Result<(Channel, Option<u64>), FieldError> {
@@ -152,7 +152,7 @@ pub(crate) fn consent_statement(
     Ok((channel, witness.or(scanner.map(|author| author.principal))))
 }
 
-pub(crate) async fn get(
+pub(super) async fn get(
     gateway: &GatewayState,
     call: &CallContext,
     request: &v1::GetConsentRequest,
@@ -180,7 +180,7 @@ pub(crate) async fn get(
     Ok(v1::GetConsentResponse { consent: Some(message), revision: view.revision().0 })
 }
 
-pub(crate) async fn countersign(
+pub(super) async fn countersign(
     gateway: &GatewayState,
     call: &CallContext,
     request: &v1::CountersignConsentRequest,
@@ -190,7 +190,7 @@ pub(crate) async fn countersign(
     gateway.change_without_result(call, request, |_, _| Ok(operation.clone())).await
 }
 
-pub(crate) async fn dispute(
+pub(super) async fn dispute(
     gateway: &GatewayState,
     call: &CallContext,
     request: &v1::DisputeConsentRequest,
@@ -201,7 +201,7 @@ pub(crate) async fn dispute(
     Ok(withdrawal_response(&gateway.change(call, request, |_, _| Ok(operation.clone())).await?))
 }
 
-pub(crate) async fn list_disputes(
+pub(super) async fn list_disputes(
     gateway: &GatewayState,
     call: &CallContext,
     request: &v1::ListConsentDisputesRequest,
@@ -226,7 +226,7 @@ pub(crate) async fn list_disputes(
     Ok(v1::ListConsentDisputesResponse { consents, next_page_token, revision })
 }
 
-pub(crate) async fn close_dispute(
+pub(super) async fn close_dispute(
     gateway: &GatewayState,
     call: &CallContext,
     request: &v1::CloseConsentDisputeRequest,

@@ -1,16 +1,16 @@
 //! The consent service: granting, revoking and requesting consent.
 
-pub(crate) mod evidence;
+mod evidence;
 
-use super::consents::evidence::{Proof, check_holder, consent_statement};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
+use crate::journal::read_journal::Reader;
 use crate::limits::PAGE_SIZE_MAX;
-use crate::read_journal::Reader;
 use crate::state::{AppliedChange, GatewayState};
 use api::convert::request::{creation_time, parse_uuid};
 use api::convert::{commitment, consent_term, person};
 use api::{FieldError, Problem, names, time, v1};
+use evidence::{Proof, check_holder, consent_statement};
 use ledger::model::{ConsentId, ConsentRequestId, Purpose};
 use ledger::operations::{
     AnswerConsentRequest, ConsentAnswer, DecideBooking, GrantConsent, RevokeConsent,

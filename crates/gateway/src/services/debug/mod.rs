@@ -2,15 +2,15 @@
 
 mod filter;
 
-use super::HealthHandler;
-use super::cluster::status_response;
 use crate::admission::CallContext;
 use crate::blocking::spawn_blocking;
 use crate::diagnostics::Diagnostics;
 use crate::errors::ApiError;
 use crate::json::message_to_json;
 use crate::limits::LOG_OVERRIDE_DURATION_MAX;
-use crate::node_metrics;
+use crate::node_status::cluster::status_response;
+use crate::node_status::health;
+use crate::node_status::metrics;
 use crate::state::GatewayState;
 use api::v1::ErrorReason;
 use api::v1::debug_service_server::DebugService;
@@ -112,11 +112,11 @@ async fn get_diagnostics(
 
 /// Returns the gateway's files for a support bundle. Producing them must not require a quorum.
 async fn gateway_files(gateway: &GatewayState) -> BTreeMap<String, String> {
-    let health = HealthHandler::report(gateway, Language::En).await;
+    let health = health::report(gateway, Language::En).await;
     let files = [
         ("status.json", message_to_json("GetStatusResponse", &status_response(gateway))),
         ("health.json", message_to_json("GetHealthResponse", &health)),
-        ("metrics.txt", node_metrics::render(gateway).await),
+        ("metrics.txt", metrics::render(gateway).await),
     ];
     files.into_iter().map(|(name, text)| (name.to_owned(), text)).collect()
 }

@@ -1,8 +1,8 @@
 //! Shows a patient which facilities keep a copy of their details, and removes one.
 
-use super::registration::facility_copy;
 use crate::access::{Resource, Viewer};
 use crate::admission::CallContext;
+use crate::details::registration::facility_copy;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
 use api::{names, v1};

@@ -1,10 +1,10 @@
 //! Writes and audited reads of a referral's clinical notes.
 
-use super::write::apply;
 use crate::access::{CareParties, Resource, Viewer};
 use crate::admission::CallContext;
+use crate::details::write::apply;
 use crate::errors::ApiError;
-use crate::services::referrals::referral_not_found;
+use crate::referrals::referral_not_found;
 use crate::state::GatewayState;
 use api::convert::care::note::validate;
 use api::convert::{findings, referral, request};

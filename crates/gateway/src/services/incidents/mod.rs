@@ -4,13 +4,13 @@ mod board;
 mod evacuation;
 mod placement;
 
-use super::deaths;
-use super::details::age_years;
-use super::referrals::list::is_visible;
-use crate::access::operations;
+use crate::access::operations::incident;
 use crate::admission::CallContext;
+use crate::details::encryption::age_years;
 use crate::errors::ApiError;
 use crate::identify::PersonRef;
+use crate::people::deaths;
+use crate::referrals::is_visible;
 use crate::state::GatewayState;
 use api::convert::need::is_outside_age_group;
 use api::convert::person::{ParsedPersonReference, parse_reference};
@@ -53,11 +53,7 @@ async fn cancel(
     let id = names::numbered("name", &input.name)?;
     let uuid = request::parse_uuid("request_id", &input.request_id)?;
     let view = gateway.replica.read(Consistency::Linearizable, call.deadline).await?;
-    gateway.check_access(
-        call,
-        &view,
-        &operations::incident(&view, &IncidentTarget::Ongoing(id))?,
-    )?;
+    gateway.check_access(call, &view, &incident(&view, &IncidentTarget::Ongoing(id))?)?;
     let author = call.caller.resolve_author(input.author.as_ref())?;
     let caller = gateway.caller_context(call)?;
     let row_id = |row: u32| RequestId::Unique(request::row_uuid(uuid, row));

@@ -1,11 +1,11 @@
 //! Previews and books the beds of an incident's new patients.
 
 use super::{board, evacuation};
-use crate::access::operations;
+use crate::access::operations::incident;
 use crate::admission::CallContext;
 use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
-use crate::services::needs;
+use crate::needs;
 use crate::state::GatewayState;
 use api::convert::{incident, request};
 use api::v1::ErrorReason;
@@ -74,7 +74,7 @@ async fn place<T: MutatingRequest + Sync>(
     input: &T,
     batch: Batch<'_>,
 ) -> Result<v1::IncidentResponse, ApiError> {
-    gateway.check_access(call, &view, &operations::incident(&view, &batch.target)?)?;
+    gateway.check_access(call, &view, &incident(&view, &batch.target)?)?;
     let uuid = request::parse_uuid("request_id", input.request_id())?;
     let mut operation = AddIncidentPatients { target: batch.target, patients: Vec::new() };
     let groups = needs::assess_groups(&view, batch.groups, request::creation_time(uuid))?;

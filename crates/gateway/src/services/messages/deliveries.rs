@@ -1,17 +1,17 @@
 //! The delivery status of messages to a facility's patients, the list of unreached patients whom
 //! staff should telephone, and the record of those calls.
 
-use super::recipient::Recipient;
-use super::transport::kind_and_name;
-use super::{pickups, results};
 use crate::access::Resource;
 use crate::admission::CallContext;
+use crate::bookings::live::live_commitments;
 use crate::errors::ApiError;
 use crate::limits::PAGE_SIZE_MAX;
-use crate::live::live_commitments;
+use crate::messaging::recipient::Recipient;
+use crate::messaging::transport::kind_and_name;
+use crate::messaging::{pickups, results};
 use crate::pagination;
-use crate::services::catalogue::encode_page_token;
-use crate::services::recovery;
+use crate::pagination::encode_page_token;
+use crate::recovery;
 use crate::state::GatewayState;
 use api::names::Numbered;
 use api::v1::{DeliveryStatus, MessageKind};

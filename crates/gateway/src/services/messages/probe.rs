@@ -1,8 +1,8 @@
 //! Sends an operator's test message, and returns each provider's own response.
 
-use super::transport::on_own_thread;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
+use crate::messaging::transport::on_own_thread;
 use crate::state::GatewayState;
 use api::convert::details::normalize_phone;
 use api::{FieldError, v1};

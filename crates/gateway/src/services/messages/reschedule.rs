@@ -2,13 +2,14 @@
 //!
 //! The move is an ordinary transfer, so it gets the usual legal checks.
 
-use super::links::{self, LINK_AUTHOR};
-use super::recipient::Recipient;
 use crate::admission::CallContext;
+use crate::details::zone::patient_zone;
 use crate::errors::ApiError;
 use crate::limits::{LINKED_DAYS_MAX, PAGE_SIZE_MAX};
-use crate::services::capacity::SlotFilter;
-use crate::services::patient_zone::patient_zone;
+use crate::messaging::links;
+use crate::messaging::links::LINK_AUTHOR;
+use crate::messaging::recipient::Recipient;
+use crate::schedules::slot_filter::SlotFilter;
 use crate::state::GatewayState;
 use api::Order as _;
 use api::v1::ErrorReason;

@@ -1,7 +1,7 @@
 //! The occupancy service: current and past bed occupancy by region.
 
 mod current;
-pub(super) mod selection;
+mod selection;
 mod suspensions;
 
 use crate::admission::CallContext;

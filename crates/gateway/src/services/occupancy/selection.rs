@@ -2,12 +2,12 @@
 
 use crate::admission::CallContext;
 use crate::bed_monitor::snapshot::{Snapshot, Totals, WardRow};
+use crate::catalogue::filters::parse_region;
 use crate::errors::ApiError;
 use crate::state::GatewayState;
 use api::convert::service;
 use api::v1::consistency::Want;
-use api::{FieldError, Problem, names, time, v1};
-use i18n::t;
+use api::{FieldError, Problem, time, v1};
 use ledger::View;
 use ledger::model::{BedArea, FacilityId};
 use occupancy::{Beds, Region};
@@ -39,25 +39,6 @@ pub(super) fn parse_area(area: i32, all_areas: bool) -> Result<u8, FieldError> {
         }
         (area, false) => Ok(service::area("area", area)? as u8),
     }
-}
-
-/// Resolves a request's `region`, and returns its facility if it names one.
-pub(crate) fn parse_region(
-    view: &View,
-    region: &str,
-) -> Result<(Region, Option<FacilityId>), ApiError> {
-    Ok(if region.is_empty() {
-        (Region::Country, None)
-    } else if region.starts_with("facilities/") {
-        let id = names::facility(view, "region", region)?;
-        let clues = view.facility(id).map(|facility| facility.clues.to_string());
-        (Region::Hospital(clues.unwrap_or_default()), Some(id))
-    } else {
-        let problem = || Problem::MalformedValue(t!("occupancy-region-unknown").into());
-        let state = geography::find_state(&region.to_ascii_uppercase())
-            .ok_or_else(|| FieldError::new("region", problem()))?;
-        (Region::State(state.clues_prefix.to_owned()), None)
-    })
 }
 
 impl Selection {

@@ -3,7 +3,7 @@
 
 use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
-use crate::index_wait::require_index;
+use crate::journal::index_wait::require_index;
 use crate::limits::OFFLINE_RECENT_BOOKINGS_MAX;
 use crate::state::GatewayState;
 use api::v1::ErrorReason;

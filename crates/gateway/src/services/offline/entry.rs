@@ -5,10 +5,10 @@ use super::{counts_beds, own_facility, required_number};
 use crate::access::Viewer;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
+use crate::patients::entry::NewPatient;
+use crate::patients::register::{consent_to_visit, register_with_seed, resembles_another};
+use crate::patients::search::patient_of_booking;
 use crate::search::slots::{listed_slots_between, service_zone};
-use crate::services::details::patients::{
-    NewPatient, consent_to_visit, patient_of_booking, register_with_seed, resembles_another,
-};
 use crate::state::GatewayState;
 use api::Order as _;
 use api::convert::{capacity, request};

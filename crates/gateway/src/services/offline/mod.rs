@@ -4,12 +4,12 @@
 mod earlier_visit;
 mod entry;
 
-use super::details::patients::disclose;
-use crate::access::Resource;
-use crate::access::permissions::{self, Needs};
+use crate::access::permissions::Needs;
+use crate::access::{Resource, permissions};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
 use crate::limits::OFFLINE_CONFLICTS_LISTED_MAX;
+use crate::patients::register::disclose;
 use crate::state::GatewayState;
 use api::Order as _;
 use api::convert::{request, staff};

@@ -1,9 +1,9 @@
 //! Keeps a correction from giving a referral a need that its request could not have had.
 
-use super::list::is_visible;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::services::needs;
+use crate::needs;
+use crate::referrals::is_visible;
 use crate::state::GatewayState;
 use api::convert::{referral, request};
 use api::v1;

@@ -2,9 +2,10 @@
 
 use super::{ReferralHandler, request_time, state_response};
 use crate::admission::CallContext;
+use crate::details::age::KnownPatient;
 use crate::errors::ApiError;
-use crate::services::details::KnownPatient;
-use crate::services::needs::{self, Assessment, Record, Requester, Stated};
+use crate::needs::{Assessment, Record, Requester, Stated};
+use crate::{needs, referrals};
 use api::convert::{need, referral, request};
 use api::limits::{ADOLESCENT_YEARS, ADULT_YEARS};
 use api::names;
@@ -111,7 +112,7 @@ impl ReferralHandler {
                 if i32::from(specialty.0) == slot.specialty)
                 && it.origin == stated.origin
                 && it.stage < Stage::Arrived
-                && super::list::is_visible(&self.0, &reader(), view, it)
+                && referrals::is_visible(&self.0, &reader(), view, it)
         });
         let Some((id, _)) = open else { return Ok(()) };
         let name = names::referral_name(id);

@@ -2,8 +2,9 @@
 
 use super::state_response;
 use crate::admission::CallContext;
+use crate::details::returning;
 use crate::errors::ApiError;
-use crate::services::{deaths, details};
+use crate::people::deaths;
 use crate::state::GatewayState;
 use api::convert::referral;
 use api::{names, v1};
@@ -51,7 +52,7 @@ pub(super) async fn refer_back(
             && let Return::Visit { candidates } = method
             && view.referral(*referral).is_some_and(|it| it.stage == Stage::ReturnOwed)
         {
-            details::check_return_wards(gateway, call, &view, &operation, *referral, candidates)?;
+            returning::check_return_wards(gateway, call, &view, &operation, *referral, candidates)?;
         }
     }
     state_response(&gateway.change(call, input, |view, _| build(view)).await?)

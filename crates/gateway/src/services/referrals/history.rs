@@ -5,12 +5,10 @@ use crate::access::{CareParties, Resource};
 use crate::admission::CallContext;
 use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
-use crate::index_wait::require_index;
-use crate::pagination;
+use crate::journal::index_wait::require_index;
 use crate::search::explain;
-use crate::services::booking::history;
-use crate::services::referrals;
 use crate::state::GatewayState;
+use crate::{pagination, referrals};
 use api::convert::{event, need, referral_message};
 use api::v1::ErrorReason;
 use api::{names, v1};
@@ -20,14 +18,14 @@ use std::sync::Arc;
 use v1::event::Happening as EventPayload;
 
 /// Returns a page of a referral's history.
-pub(crate) async fn page(
+pub(super) async fn page(
     gateway: &Arc<GatewayState>,
     call: &CallContext,
     input: &v1::ListReferralHistoryRequest,
 ) -> Result<v1::ListReferralHistoryResponse, ApiError> {
     let id = names::referral("name", &input.name)?;
     let limit = pagination::page_size(input.page_size, PAGE_ENTRIES_MAX)?;
-    let after = history::parse_page_token(&input.page_token)?;
+    let after = pagination::parse_page_token(&input.page_token)?;
     let revision = gateway.replica.with_latest_view(|view| view.revision());
     require_index(gateway, revision, after.as_ref()).await?;
     // Query on a blocking thread, because the index reads from disk.

@@ -1,12 +1,13 @@
 //! Paginated lists of referrals, offers and counter-referrals.
 
-use crate::access::{CareParties, Resource};
+use crate::access::Resource;
 use crate::admission::CallContext;
+use crate::bookings::live::live_commitments;
 use crate::errors::ApiError;
 use crate::limits::{ANSWER_LISTED_SECONDS, PAGE_SIZE_MAX, SCANNED_PER_PAGE_MAX};
-use crate::live::live_commitments;
-use crate::pagination::{self, PageCapacity};
-use crate::services::catalogue::encode_page_token;
+use crate::pagination;
+use crate::pagination::{PageCapacity, encode_page_token};
+use crate::referrals::is_visible;
 use crate::state::GatewayState;
 use api::Order as _;
 use api::convert::{referral, referral_message};
@@ -28,7 +29,7 @@ type SortKey = [u64; 3];
 type SortedReferrals<'a> = Box<dyn Iterator<Item = (SortKey, ReferralId, &'a Referral)> + 'a>;
 
 /// Returns a page of referrals.
-pub(crate) async fn list_referrals(
+pub(super) async fn list_referrals(
     gateway: &GatewayState,
     call: &CallContext,
     mut input: v1::ListReferralsRequest,
@@ -127,7 +128,7 @@ pub(crate) async fn list_referrals(
 
 /// Returns a page of referrals that are due for a counter-referral (sending the patient back to the
 /// referring facility).
-pub(crate) async fn due_counter_referrals(
+pub(super) async fn due_counter_referrals(
     gateway: &GatewayState,
     call: &CallContext,
     mut input: v1::ListReturnsRequest,
@@ -166,7 +167,7 @@ pub(crate) async fn due_counter_referrals(
 }
 
 /// Returns a page of the offers that a facility must answer, or has answered.
-pub(crate) async fn list_offers(
+pub(super) async fn list_offers(
     gateway: &GatewayState,
     call: &CallContext,
     input: v1::ListOffersRequest,
@@ -246,18 +247,6 @@ pub(super) fn hide_staff(call: &CallContext, referral: &mut v1::Referral) {
     if call.caller.author.is_some_and(|author| author.role == Role::Citizen) {
         referral.coordination = None;
     }
-}
-
-/// Returns whether the caller may see a referral. Listings omit referrals for which this is false.
-pub(crate) fn is_visible(
-    gateway: &GatewayState,
-    call: &CallContext,
-    view: &View,
-    record: &Referral,
-) -> bool {
-    let care = || CareParties::for_referral(view, record).with_readers(view, Some(record));
-    !call.caller.own_resources_only
-        || gateway.check_access(call, view, &Resource::CareParties(care())).is_ok()
 }
 
 /// Returns whether a referral belongs to this Mexican state, and is therefore handled by that

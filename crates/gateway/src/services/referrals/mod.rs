@@ -1,19 +1,23 @@
 //! The referral service: requesting a place, and following the patient until the counter-referral.
 
-pub(crate) mod alerts;
+mod alerts;
 mod corrections;
 mod create;
 mod emergency_queue;
 mod ending;
-pub(crate) mod history;
-pub(crate) mod list;
+mod history;
+mod list;
 mod set_pathway;
 
-use super::{deaths, details, needs};
 use crate::access::{CareParties, Resource};
 use crate::admission::CallContext;
+use crate::details::{repeated, returning, summary, write};
 use crate::errors::ApiError;
-use crate::search::{explain, plan_message};
+use crate::needs;
+use crate::people::deaths;
+use crate::referrals;
+use crate::referrals::{referral_not_found, treatment_plan};
+use crate::search::explain;
 use crate::state::{AppliedChange, GatewayState};
 use api::convert::{
     acknowledgement, findings, need, pathway, referral, referral_message, request, ward_table,
@@ -63,9 +67,9 @@ impl ReferralService for ReferralHandler {
         if needs_staff && author.is_some_and(|author| author.role == Role::Citizen) {
             return call.respond(Err(ErrorReason::ReferralNeedsStaff.into()));
         }
-        let summary = details::initial_summary(&self.0, &call, &input, input.summary.as_ref());
+        let summary = write::initial_summary(&self.0, &call, &input, input.summary.as_ref());
         let summary_omitted = summary.is_ok_and(|it| {
-            details::is_summary_omitted(&self.0, input.summary.as_ref(), it.as_deref())
+            summary::is_summary_omitted(&self.0, input.summary.as_ref(), it.as_deref())
         });
         let response = self.assess_and_create(&call, &input).await;
         let suggestion = triage_suggestion(input.findings.as_ref());
@@ -136,10 +140,10 @@ impl ReferralService for ReferralHandler {
                 explain::add_recomputed_costs(&view, decision, decision_message);
             }
             referral.in_the_way = referral_message::conflicting_beds(&view, id, record, |other| {
-                list::is_visible(&self.0, &call, &view, other)
+                referrals::is_visible(&self.0, &call, &view, other)
             });
             referral.own_ward = self.own_ward(&view, record).await;
-            referral.return_wards = details::return_wards(&self.0, &view, id, record);
+            referral.return_wards = returning::return_wards(&self.0, &view, id, record);
             list::hide_staff(&call, &mut referral);
             referral.stabilising_ward = self.stabilising_ward(&view, record).await;
             referral.plan = treatment_plan(&self.0, &view, id).await;
@@ -216,8 +220,8 @@ impl ReferralHandler {
         call: &CallContext,
         input: &v1::CreateReferralRequest,
     ) -> Result<AppliedChange, ApiError> {
-        let completed = details::completed_summary(&self.0, call, input);
-        let summary = details::initial_summary(&self.0, call, input, completed.as_ref())?;
+        let completed = repeated::completed_summary(&self.0, call, input);
+        let summary = write::initial_summary(&self.0, call, input, completed.as_ref())?;
         let advice = self.plan_initial_offers(call, input).await;
         let operation = |view: &View, input: &_| {
             let (request, _) = referral_request(view, input)?;
@@ -374,17 +378,6 @@ async fn redirect(
     Ok(response)
 }
 
-/// Returns the two steps of a referral whose bed misses its pathway's limit.
-pub(super) async fn treatment_plan(
-    gateway: &GatewayState,
-    view: &Arc<View>,
-    id: ReferralId,
-) -> Option<v1::TreatmentPlan> {
-    let referral = view.referral(id).filter(|it| it.need.pathway.is_some() && it.awaits_bed())?;
-    let index = gateway.service_index.get(view).await;
-    plan_message(view, &router::plan_referral_treatment(&index, view, referral, gateway.now(view))?)
-}
-
 /// Returns when a request was first made, which is the same for each of its attempts.
 fn request_time(input: &v1::CreateReferralRequest) -> Result<Moment, FieldError> {
     Ok(request::creation_time(request::parse_uuid("request_id", &input.request_id)?))
@@ -455,11 +448,11 @@ impl ReferralHandler {
             let others = open.filter(|(other, record)| {
                 *other != id
                     && !view.may_be_different_patients(id, *other)
-                    && list::is_visible(&self.0, call, &view, record)
+                    && referrals::is_visible(&self.0, call, &view, record)
             });
             response.others = others.map(|(other, _)| names::referral_name(other)).collect();
             response.in_the_way = referral_message::conflicting_beds(&view, id, current, |other| {
-                list::is_visible(&self.0, call, &view, other)
+                referrals::is_visible(&self.0, call, &view, other)
             });
             response.unacknowledged = current.awaits_acknowledgement();
             response.triage = current.triage.map_or(0, |level| level as i32);
@@ -482,9 +475,4 @@ fn is_refused(view: &View, id: ReferralId, referral: &Referral, ward: &str) -> b
     referral.stage.is_open()
         && referral.offers.iter().all(|offer| offer.service != ward)
         && referral_message::full_message(view, id, referral).waits_for.is_empty()
-}
-
-/// Returns the error for a referral that was not found.
-pub(super) fn referral_not_found(view: &View, id: ReferralId, name: &str) -> InputError {
-    InputError::unknown("name", name, view.missing_referral_error(id))
 }

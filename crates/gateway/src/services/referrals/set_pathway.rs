@@ -1,8 +1,9 @@
 //! Confirms, corrects or removes a referral's pathway, or the time from which its limit runs.
 
-use super::{alerts, corrections, state_response, treatment_plan};
+use super::{alerts, corrections, state_response};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
+use crate::referrals::treatment_plan;
 use crate::state::GatewayState;
 use api::convert::pathway;
 use api::v1::{self, ErrorReason};

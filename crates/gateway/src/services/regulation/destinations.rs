@@ -3,7 +3,7 @@
 use crate::access::Resource;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::services::referrals::referral_not_found;
+use crate::referrals::referral_not_found;
 use crate::state::GatewayState;
 use api::convert::{coordination, pathway, service, ward_table};
 use api::{names, v1};

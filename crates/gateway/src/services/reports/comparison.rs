@@ -1,7 +1,7 @@
 //! Compares the hospitals of a region.
 
-use super::suppression::{self, may_be_named};
-use super::{History, Query, rows, run_report};
+use super::suppression::may_be_named;
+use super::{History, Query, rows, run_report, suppression};
 use crate::admission::CallContext;
 use crate::blocking::run_blocking;
 use crate::errors::ApiError;

@@ -6,12 +6,12 @@ mod rows;
 mod statements;
 mod suppression;
 
-use super::occupancy::selection::parse_region;
 use crate::access::CallerIdentity;
 use crate::admission::CallContext;
 use crate::blocking::run_blocking;
+use crate::catalogue::filters::parse_region;
 use crate::errors::ApiError;
-use crate::index_wait::require_whole_journal;
+use crate::journal::index_wait::require_whole_journal;
 use crate::limits::{FIGURES_STEP, REPORT_WAIT_MAX};
 use crate::state::GatewayState;
 use api::limits::REPORT_COUNT_MIN;

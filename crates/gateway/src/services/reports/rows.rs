@@ -1,7 +1,8 @@
 //! Converts totals to messages. Their counts are exact until they pass through `suppression`.
 
 use super::period::Period;
-use super::suppression::{self, is_small, may_be_named};
+use super::suppression;
+use super::suppression::{is_small, may_be_named};
 use api::limits::REPORT_COUNT_MIN;
 use api::time;
 use api::v1::{Figure, FigureCount, FigureKind};

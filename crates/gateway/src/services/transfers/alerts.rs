@@ -1,8 +1,8 @@
 //! The page behind an on-call text, and its button.
 
-use super::links::resolve_alert;
 use crate::admission::CallContext;
 use crate::errors::ApiError;
+use crate::messaging::transfer_links::resolve_alert;
 use crate::state::GatewayState;
 use api::convert::{coordination, request, service};
 use api::v1::get_alert_response::State;

@@ -1,11 +1,11 @@
 //! A crew's link: staff issue it, and the crew reads the transfer and reports through it.
 
-use super::links::{CREW_PAGE, crew_token, resolve_crew};
 use super::sends_texts;
 use crate::access::{CallerIdentity, CareParties, Resource};
 use crate::admission::CallContext;
 use crate::errors::ApiError;
-use crate::services::referrals::referral_not_found;
+use crate::messaging::transfer_links::{CREW_PAGE, crew_token, resolve_crew};
+use crate::referrals::referral_not_found;
 use crate::state::GatewayState;
 use api::convert::coordination::{self, facility_contact, hospital_contact};
 use api::convert::service;

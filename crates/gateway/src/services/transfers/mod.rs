@@ -3,7 +3,6 @@
 
 mod alerts;
 mod crews;
-pub(super) mod links;
 
 use crate::access::Resource;
 use crate::admission::CallContext;

@@ -4,11 +4,11 @@
 use crate::admission::CallContext;
 use crate::blocking::spawn_blocking;
 use crate::errors::ApiError;
-use crate::index_wait::require_index;
+use crate::journal::index_wait::require_index;
+use crate::journal::tree_head::{TreeResult, head_at, revision_not_reached};
 use crate::limits::{EXPORT_CHUNK_BYTES, JOURNAL_BATCHES_PER_STEP};
 use crate::state::GatewayState;
 use crate::streams::{ResponseStream, parse_export_destination, until_shutdown};
-use crate::tree_head::{TreeResult, head_at, revision_not_reached};
 use api::v1;
 use api::v1::ErrorReason;
 use audit::SignedHead;

@@ -9,12 +9,12 @@ use super::events::{self, EventFilter, WatchUpdate};
 use super::{ResponseStream, receive_error, until_drained};
 use crate::access::{CallerIdentity, Resource};
 use crate::admission::{CallContext, RateLimitKey};
+use crate::bookings::live::live_commitments;
 use crate::errors::ApiError;
 use crate::limits::{
     BATCH_MAX, BULK_TIMEOUT_DEFAULT, CAPACITY_BYTES_MAX, INITIAL_STATE_BATCH_MAX,
     STREAM_MESSAGES_IN_FLIGHT_MAX,
 };
-use crate::live::live_commitments;
 use crate::state::GatewayState;
 use api::convert::{capacity, commitment, request};
 use api::{FieldError, InputError, Problem, names, v1};

@@ -30,7 +30,11 @@ async fn history_is_listed_by_person_facility_and_booking() {
     let mut desk = world.booking().await;
     let mut last = None;
     for _ in 0..3 {
-        let request = v1::BookRequest { person: PERSON.to_vec().into(), ..book(&ward(HOSPITAL)) };
+        let request = v1::BookRequest {
+            person: PERSON.to_vec().into(),
+            another: true,
+            ..book(&ward(HOSPITAL))
+        };
         last = Some(desk.book(request).await.expect("book a bed").into_inner());
     }
     let last = last.expect("three beds were booked");

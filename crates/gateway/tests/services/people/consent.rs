@@ -1,6 +1,7 @@
 //! Tests consent to care at another institution, from recording it at a counter to its events in
 //! the journal.
 
+use crate::authorization::{by_auditor, with_headers};
 use crate::people::registry::{by_curp, curp, keys, register};
 use crate::world::{World, leg, reason, request_id, ward};
 use api::v1;
@@ -161,12 +162,18 @@ impl Scenario {
         granted.expect("grant a witnessed consent").into_inner().id
     }
 
+    /// Wraps a message in a request from Ana's own session.
+    fn by_ana<T>(&self, message: T) -> tonic::Request<T> {
+        let ana = uuid::Uuid::from_slice(&self.number).expect("a UUID").to_string();
+        with_headers(&[("x-cupo-person", &ana)], message)
+    }
+
     /// Waits for the first matching person event in the journal.
     pub async fn event(&self, is_match: impl Fn(&v1::Event) -> bool) -> v1::PersonChange {
         let mut auditor = AuditServiceClient::new(self.world.channel(0).await);
         let request = v1::TailEventsRequest { follow: true, ..Default::default() };
         let mut received =
-            auditor.tail_events(request).await.expect("open the stream").into_inner();
+            auditor.tail_events(by_auditor(request)).await.expect("open the stream").into_inner();
         let matching = async {
             loop {
                 let events = received
@@ -200,7 +207,12 @@ impl Scenario {
             request_id: request_id(),
             ..Default::default()
         };
-        self.world.consents().await.revoke_consent(revoke).await.expect("revoke the consent");
+        self.world
+            .consents()
+            .await
+            .revoke_consent(self.by_ana(revoke))
+            .await
+            .expect("revoke the consent");
     }
 
     /// Holds a place with a consent request, which Ana then grants.
@@ -228,7 +240,7 @@ impl Scenario {
             .world
             .consents()
             .await
-            .answer_consent_request(yes)
+            .answer_consent_request(self.by_ana(yes))
             .await
             .expect("grant the consent request")
             .into_inner();
@@ -370,7 +382,8 @@ async fn cross_institution_hold_waits_for_consent() {
         request_id: request_id(),
         ..Default::default()
     };
-    let answered = scenario.world.consents().await.answer_consent_request(no).await;
+    let answered =
+        scenario.world.consents().await.answer_consent_request(scenario.by_ana(no)).await;
     assert_eq!(answered.expect("decline the consent request").into_inner().released, 1);
     assert_eq!(
         reason(&scenario.confirm(&held).await.expect_err("the hold was released")),
@@ -405,11 +418,17 @@ async fn revoked_consent_applies_at_once_and_needs_a_decision() {
         ..Default::default()
     };
     let mut consents = scenario.world.consents().await;
-    let withdrawn =
-        consents.revoke_consent(revoke.clone()).await.expect("revoke the consent").into_inner();
+    let withdrawn = consents
+        .revoke_consent(scenario.by_ana(revoke.clone()))
+        .await
+        .expect("revoke the consent")
+        .into_inner();
     assert_eq!((withdrawn.kept, withdrawn.released, withdrawn.undecided), (0, 0, 1));
     let again = v1::RevokeConsentRequest { request_id: request_id(), ..revoke };
-    assert_eq!(reason(&consents.revoke_consent(again).await.expect_err("once")), "CONSENT_OVER");
+    assert_eq!(
+        reason(&consents.revoke_consent(scenario.by_ana(again)).await.expect_err("once")),
+        "CONSENT_OVER"
+    );
     let mut desk = scenario.world.booking().await;
     let error =
         desk.create_hold(scenario.hold_request()).await.expect_err("the consent is revoked");
@@ -425,8 +444,11 @@ async fn revoked_consent_applies_at_once_and_needs_a_decision() {
         request_id: request_id(),
         ..Default::default()
     };
-    let decided =
-        consents.decide_booking(decide).await.expect("decide on the booking").into_inner();
+    let decided = consents
+        .decide_booking(scenario.by_ana(decide))
+        .await
+        .expect("decide on the booking")
+        .into_inner();
     assert_eq!((decided.kept, decided.released), (1, 0));
     assert!(scenario.permissions().await.undecided.is_empty());
 }
@@ -481,7 +503,11 @@ async fn emergency_crosses_institutions_and_needs_justification() {
     assert!(owed.justifications.is_empty());
 
     // After an emergency declared in error, the patient decides on the booking.
-    let red = v1::CreateHoldRequest { triage: v1::Triage::Red.into(), ..scenario.hold_request() };
+    let red = v1::CreateHoldRequest {
+        triage: v1::Triage::Red.into(),
+        another: true,
+        ..scenario.hold_request()
+    };
     let held = desk.create_hold(red).await.expect("red is an emergency").into_inner();
     scenario.confirm(&held).await.expect("confirm the emergency hold");
     let owed =

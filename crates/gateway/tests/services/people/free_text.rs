@@ -172,11 +172,13 @@ async fn retry_and_reading_survive_a_key_rotation() {
     assert_eq!(booking_reasons(&retired).await[0], REDACTED);
 }
 
+/// Data from below feature level 11 has such reasons too.
 #[tokio::test]
-async fn plain_reason_of_an_older_level_is_retried_and_hidden() {
+async fn plain_reason_is_retried_and_hidden_once_the_cluster_has_keys() {
     let world = full_hospital(keys(1)).await;
     let request = over_capacity(registered(&world, ANA).await);
-    world.booking().await.book(request.clone()).await.expect("book");
+    let without_keys = serve(world.nodes[0].replica.clone(), Settings::default()).await;
+    World::from_node(without_keys).booking().await.book(request.clone()).await.expect("book");
 
     world.booking().await.book(request).await.expect("retry");
     assert_eq!(audited_reasons(&world).await, [longest_reason()]);

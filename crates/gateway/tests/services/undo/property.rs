@@ -189,6 +189,7 @@ async fn run(seed: u64) -> BTreeSet<Kind> {
 }
 
 #[tokio::test]
+#[ignore = "suite: stress"]
 async fn each_undo_equals_its_preview_and_can_be_undone() {
     let extra = std::env::var("CUPO_SEED").ok().map(|seed| seed.parse().expect("a number"));
     let mut kinds = BTreeSet::new();

@@ -12,7 +12,7 @@ use api::v1::people_service_client::PeopleServiceClient;
 use api::v1::policy_service_client::PolicyServiceClient;
 use bytes::Bytes;
 use gateway::{Gateway, Settings};
-use ledger::model::{BedArea, BedType, FeatureLevel, ServiceKind, Specialty};
+use ledger::model::{Author, BedArea, BedType, FeatureLevel, ServiceKind, Specialty};
 use ledger::operations::{PutFacility, PutService, RaiseLevel};
 use ledger::{Command, Operation};
 use replica::history::MemoryStorage;
@@ -237,6 +237,7 @@ impl World {
 pub async fn initialize(replica: &Replica, nodes: u64, to: FeatureLevel) {
     replica.initialize((1..=nodes).map(member).collect()).await.expect("bootstrap the cluster");
     let raise = Command::without_request_id(Operation::RaiseLevel(RaiseLevel { to }));
+    let raise = Command { author: Some(Author::CLUSTER), ..raise };
     let deadline = Instant::now() + Duration::from_secs(20);
     replica.propose(vec![raise], deadline).await.expect("raise the feature level");
 }

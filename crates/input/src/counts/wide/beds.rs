@@ -66,7 +66,7 @@ pub(super) fn parse_kinds(
     let is_not_applicable = row.get(Column::Total(Group::Icu)).parse() == Ok(NOT_APPLICABLE);
     if inpatient.all.is_some() && icu.all.is_none() && !is_not_applicable {
         if row.has(Column::Total(Group::Icu)) {
-            return Err(column_error(Column::Total(Group::Icu), t!("input-missing-enter-0")));
+            return Err(column_error(Column::Total(Group::Icu), t!("input-count-missing")));
         }
         notes.push(t!("input-no-icu-counts").into());
     }
@@ -82,7 +82,7 @@ fn parse_group(
     let number = |column| {
         Ok::<_, Texts<String>>(parse_number_cell(row, column)?.filter(|n| *n != NOT_APPLICABLE))
     };
-    let missing = |column| column_error(column, t!("input-missing-enter-0"));
+    let missing = |column| column_error(column, t!("input-count-missing"));
     let available = number(Column::Available(group))?;
     let (total, occupied) = match (number(Column::Total(group))?, number(Column::Occupied(group))?)
     {
@@ -91,7 +91,7 @@ fn parse_group(
         (Some(0), None) => (0, 0),
         (Some(total), None) => {
             let available = available.ok_or_else(|| missing(Column::Occupied(group)))?;
-            let too_many = || t!("input-counts-not-add-up");
+            let too_many = || t!("input-counts-do-not-add-up");
             (total, total.checked_sub(available).ok_or_else(too_many)?)
         }
         (None, Some(occupied)) => {
@@ -107,7 +107,7 @@ fn parse_group(
     }
     let free = total.saturating_sub(occupied);
     if available.is_some_and(|available| available != free) {
-        notes.push(t!("input-counts-not-add-up").into());
+        notes.push(t!("input-counts-do-not-add-up").into());
     }
     Ok(Some(Beds { group, total, free: free.min(available.unwrap_or(free)) }))
 }

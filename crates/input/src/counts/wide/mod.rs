@@ -95,18 +95,18 @@ fn parse_row(
         ("", Ok(clues), _) => clues,
         // In a table of several hospitals, a row without a CLUES could be any of them.
         ("", ..) if row.has(Column::Clues) => {
-            return Err(column_error(Column::Clues, t!("input-clues-five-letters-six")));
+            return Err(column_error(Column::Clues, t!("input-invalid-clues")));
         }
         ("", _, Some(_)) if organisation.get_or_insert_with(|| number.to_owned()) != number => {
             return Err(column_error(Column::Organisation, t!("input-second-hospital")));
         }
         ("", _, Some(facility)) => facility,
         ("", _, None) => {
-            return Err(column_error(Column::Clues, t!("input-missing-specify-column")));
+            return Err(column_error(Column::Clues, t!("input-column-or-option-missing")));
         }
         _ => row.parse(Column::Clues, values::parse_clues)?,
     };
-    let bad_name = || column_error(Column::Service, t!("input-must-service-code-name"));
+    let bad_name = || column_error(Column::Service, t!("input-invalid-service"));
     let service = Some(cell(row, Column::Service)).filter(|name| !name.is_empty());
     let service = service.map(|name| crate::service::code_from_name(name).ok_or_else(bad_name));
     let has_date = |column: &Column| !cell(row, *column).is_empty();
@@ -202,7 +202,7 @@ fn ward_counts(
     if service.is_some() && kinds.len() > 1 {
         return Err(column_error(Column::Service, t!("input-one-ward-several-kinds")));
     } else if kinds.is_empty() {
-        warnings.add_at(line, t!("input-no-counts-skipped").into());
+        warnings.add_at(line, t!("input-row-without-counts").into());
     }
     notes.into_iter().for_each(|note| warnings.add_at(line, note));
     let count = |(kind, beds): (BedType, beds::Beds)| {

@@ -65,7 +65,7 @@ impl<'a> Workbook<'a> {
     /// Warns if any sheet of an `.xlsx` or `.ods` workbook has a hidden row.
     pub fn warn_of_hidden_rows(&self, warnings: &mut Warnings) {
         if self.layout.has_hidden_rows {
-            warnings.add(t!("import-workbook-hidden-filtered"));
+            warnings.add(t!("import-hidden-rows"));
         }
     }
 

@@ -62,7 +62,7 @@ pub(super) fn colour_at(phrases: &[Phrase<'_>], index: usize) -> Option<Colour> 
 /// Sets the triage level if exactly one colour gives it. Anything else that hints at a level
 /// becomes a question, as does `has_hint`.
 pub(super) fn read(phrases: &mut [Phrase<'_>], has_hint: bool, need: &mut ParsedNeed) {
-    let open_question = || invalid(t!("input-specify-urgency-triage"));
+    let open_question = || invalid(t!("input-invalid-urgency"));
     let mut levels = Vec::new();
     let mut question = has_hint.then(open_question);
     let mut hints = Vec::new();

@@ -95,7 +95,7 @@ impl RegionalBedList {
                 (self.unreported_wards) " " (t!(language, "document-not-reporting"))
             }
             p.rule {
-                (t!(language, "document-red-orange"))
+                (t!(language, "document-emergency-instructions"))
             }
             @for (area, wards) in &self.areas {
                 h2 { (area) }
@@ -179,9 +179,9 @@ fn blank_table(language: Language) -> Html {
         t!(language, "document-time"),
         t!(language, "document-patient-identifier"),
         t!(language, "document-colour"),
-        t!(language, "document-age-sex"),
+        t!(language, "document-age-and-sex"),
         t!(language, "document-clues"),
-        t!(language, "document-clues-ward"),
+        t!(language, "document-destination"),
         t!(language, "document-accepted"),
         t!(language, "document-legal-basis"),
         t!(language, "document-entered"),

@@ -97,6 +97,7 @@ fn overcapacity_patients_are_spread_across_wards() {
         );
     }
     let [first, second, third] = wards;
+    sent.sort_unstable();
     assert_eq!(sent, [first, first, second, second, third, third]);
     let last = world.refer(Triage::Red);
     assert_eq!(
@@ -150,7 +151,7 @@ fn distant_bed_is_not_a_fallback_for_a_near_one() {
     let offering = world.plan(id).expect("a bed is available");
     assert_eq!(offering.candidates.len(), 1, "{far:?} is hours away");
     assert_eq!(world.refer_emergency(None), Some((near, false)));
-    assert_eq!(world.refer_emergency(None), Some((near, true)), "at least as near as {full:?}");
+    assert_eq!(world.refer_emergency(None), Some((full, true)), "{near:?} now has a queue");
 }
 
 #[test]

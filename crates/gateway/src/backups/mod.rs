@@ -1,0 +1,4 @@
+//! What the gateway learns about backups from the node that makes them.
+
+pub(crate) mod listing;
+pub(crate) mod progress;

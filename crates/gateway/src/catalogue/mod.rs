@@ -1,0 +1,4 @@
+//! The catalogue of institutions, facilities and services.
+
+pub(crate) mod filters;
+pub(crate) mod operations;
