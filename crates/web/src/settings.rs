@@ -80,9 +80,9 @@ impl Explain for SettingsError {
         Explanation::new(
             Exit::Usage,
             "PAGES",
-            t!("config-web-ui-cannot-use", file),
+            t!("config-web-file-unusable", file),
             self.problem.clone(),
-            t!("config-fix-see-crates"),
+            t!("config-web-file-remedy"),
         )
     }
 }
@@ -104,7 +104,7 @@ impl Settings {
         let mut config: SettingsFile = i18n::from_toml(&read_text(file)?, &[])
             .map_err(|problem| settings_error(file, problem))?;
         if contrast_with_white(&config.colour).is_none_or(|contrast| contrast < 5.0) {
-            let texts = t!("config-colour-must-dark-like");
+            let texts = t!("config-invalid-colour");
             return Err(settings_error(file, texts));
         }
         let resolve =
@@ -126,9 +126,10 @@ impl Settings {
             .iter()
             .map(|entry| file.with_file_name(entry))
             .map(|file| {
-                let is_fluent = file.extension().is_some_and(|extension| extension == "ftl");
-                let parse = if is_fluent { Translation::parse_fluent } else { Translation::parse };
-                parse(&read_text(&file)?).map_err(|problem| settings_error(&file, problem))
+                if file.extension().is_none_or(|extension| extension != "ftl") {
+                    return Err(settings_error(&file, t!("config-translation-not-fluent")));
+                }
+                Translation::parse(&read_text(&file)?).map_err(|it| settings_error(&file, it))
             })
             .collect::<Result<_, _>>()?;
         Ok(Self {
@@ -166,7 +167,7 @@ fn read_logo(file: &Path) -> Result<String, SettingsError> {
         file.metadata().map_err(|error| settings_error(file, i18n::io_error(&error)))?.len();
     let read = (bytes <= LOGO_BYTES_MAX).then(|| read_text(file).ok()).flatten();
     read.filter(|text| text.contains("<svg")).ok_or_else(|| {
-        settings_error(file, t!("config-logo-must-svg-most", logo_bytes_max = LOGO_BYTES_MAX))
+        settings_error(file, t!("config-invalid-logo", logo_bytes_max = LOGO_BYTES_MAX))
     })
 }
 
@@ -193,11 +194,8 @@ mod tests {
         let file = folder.path().join("pages.toml");
         std::fs::write(folder.path().join("small.svg"), "<svg/>").unwrap();
         std::fs::write(folder.path().join("large.svg"), "<svg/>".repeat(2_000)).unwrap();
-        for (name, tag, translated) in
-            [("good", "qaa", "N {}"), ("tag", "a;b", "N {}"), ("gap", "qaa", "N")]
-        {
-            let contents =
-                format!("tag = '{tag}'\nname = 'Q'\n[texts]\n'Folio {{}}' = '{translated}'");
+        for (name, tag) in [("good.ftl", "qaa"), ("tag.ftl", "a;b"), ("old.toml", "qaa")] {
+            let contents = format!("language-tag = {tag}\nlanguage-name = Q\n");
             std::fs::write(folder.path().join(name), contents).unwrap();
         }
         let read = |contents: &str| {
@@ -205,11 +203,10 @@ mod tests {
             Settings::read(&file)
         };
         assert_eq!(read("colour = '#611232'\nlogo = 'small.svg'").unwrap().logo.unwrap(), "<svg/>");
-        let translated = &read("translations = ['good']").unwrap().translations[0];
-        assert_eq!([translated.get("Folio {}"), translated.get("Salir")], [Some("N {}"), None]);
+        assert_eq!(read("translations = ['good.ftl']").unwrap().translations[0].tag, "qaa");
         for (contents, expected) in [
-            ("translations = ['tag']", "BCP 47"),
-            ("translations = ['gap']", "Folio {}"),
+            ("translations = ['tag.ftl']", "BCP 47"),
+            ("translations = ['old.toml']", "how to convert"),
             ("colour = '#ffcc00'", "contrast"),
             ("colour = 'red;}body{display:none'", "dark colour like #"),
             ("color = '#611232'", "`colour`"),

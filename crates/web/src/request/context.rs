@@ -285,10 +285,7 @@ impl<'a> RequestContext<'a> {
         if let Cell::Label { names, .. } = cell {
             return self.translate(names).to_owned();
         }
-        let cell_text = cell.to_display_text(self.language);
-        self.translation
-            .and_then(|custom| custom.get(&cell_text).or(custom.get(&capitalize(&cell_text))))
-            .map_or(cell_text, str::to_owned)
+        cell.to_display_text(self.language)
     }
 
     /// Formats a cell with an initial capital.
