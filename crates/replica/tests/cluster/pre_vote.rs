@@ -21,9 +21,8 @@ fn silence(world: &World, node: u64) {
 
 #[tokio::test(start_paused = true)]
 async fn returning_follower_does_not_unseat_the_leader() {
-    for (nodes, has_released_voters) in [(3, false), (3, true), (5, false), (5, true)] {
+    for nodes in [3, 5] {
         let (mut world, _, followers) = start(nodes).await;
-        world.mesh.has_released_voters.store(has_released_voters, Relaxed);
         world.converge().await;
         let before = leaders(&world);
         world.mesh.set_isolated(followers[0], true);
@@ -34,7 +33,7 @@ async fn returning_follower_does_not_unseat_the_leader() {
         pause(3_000).await;
         world.mesh.firewalled.store(0, Relaxed);
         world.put(followers[0]).await;
-        assert_eq!(leaders(&world), before, "{nodes} nodes, released: {has_released_voters}");
+        assert_eq!(leaders(&world), before, "{nodes} nodes");
     }
 }
 
@@ -65,24 +64,23 @@ async fn follower_without_a_quorum_reports_no_leader() {
 
 #[tokio::test(start_paused = true)]
 async fn silent_leader_is_replaced_within_one_election_timeout() {
-    // The lease and the longest timeout take a second. A released voter adds one heartbeat.
-    for (has_released_voters, millis_max) in [(false, 1_050), (true, 1_150)] {
-        let (mut world, leader, followers) = start(3).await;
-        world.mesh.has_released_voters.store(has_released_voters, Relaxed);
-        // Leave the first follower with a shorter log, so that only the second can win.
-        world.mesh.set_isolated(followers[0], true);
-        world.put(leader).await;
-        world.put(leader).await;
-        silence(&world, leader);
-        world.mesh.set_isolated(followers[0], false);
-        let successor = world.node(followers[1]);
-        let term = successor.status().term;
-        let started = Instant::now();
-        while successor.status().role != Role::Leader {
-            assert!(started.elapsed() < Duration::from_millis(millis_max), "no election");
-            pause(5).await;
-        }
-        world.put(followers[0]).await;
-        assert_eq!(successor.status().term, term + 1);
+    // The lease and the longest timeout take a second.
+    let timeout = Duration::from_millis(1_050);
+
+    let (mut world, leader, followers) = start(3).await;
+    // Leave the first follower with a shorter log, so that only the second can win.
+    world.mesh.set_isolated(followers[0], true);
+    world.put(leader).await;
+    world.put(leader).await;
+    silence(&world, leader);
+    world.mesh.set_isolated(followers[0], false);
+    let successor = world.node(followers[1]);
+    let term = successor.status().term;
+    let started = Instant::now();
+    while successor.status().role != Role::Leader {
+        assert!(started.elapsed() < timeout, "no election");
+        pause(5).await;
     }
+    world.put(followers[0]).await;
+    assert_eq!(successor.status().term, term + 1);
 }

@@ -11,7 +11,7 @@ use replica::{
     StartError, Unreachable,
 };
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::atomic::{AtomicBool, AtomicI64, AtomicU64, Ordering};
+use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use store::disk::MemoryDisk;
@@ -35,8 +35,6 @@ pub struct Mesh {
     pub frozen: AtomicU64,
     /// The calls that are refused, as (caller, callee).
     pub refused_links: Mutex<BTreeSet<(u64, u64)>>,
-    /// Whether nodes respond to pre-votes as the releases before level 10 do.
-    pub has_released_voters: AtomicBool,
     /// The number of peer calls made so far, by kind.
     pub calls: Mutex<BTreeMap<PeerCall, u64>>,
 }
@@ -104,13 +102,7 @@ impl Network for Link {
         if self.mesh.is_isolated(self.from) || self.mesh.is_isolated(to.id.0) {
             return Err(Unreachable::OutcomeUnknown { reason: String::from("the link was cut") });
         }
-        let is_released = self.mesh.has_released_voters.load(Ordering::Relaxed);
         match response {
-            // Remove field 4, `has_live_leader`.
-            Ok(Ok(response)) if is_released && call == PeerCall::Vote => match response[..] {
-                [.., 0x20, _] => Ok(response.slice(..response.len() - 2)),
-                _ => Ok(response),
-            },
             Ok(Ok(response)) => Ok(response),
             Ok(Err(error)) => Err(not_sent(&error.to_string())),
             Err(_) => Err(Unreachable::OutcomeUnknown { reason: String::from("timed out") }),
