@@ -18,12 +18,12 @@ const REGRESSION_SEEDS: usize = 6;
 /// Runs must be deterministic, or no failure found by the other tests could be reproduced.
 #[test]
 fn same_seed_gives_the_same_trace() {
-    let first = simulate(3, 3, 20, None);
-    let second = simulate(3, 3, 20, None);
+    let first = simulate(2, 3, 20, None);
+    let second = simulate(2, 3, 20, None);
     println!("trace {}", first.hash);
-    assert_no_violations(&first, "seed 3");
+    assert_no_violations(&first, "seed 2");
     assert_eq!(first.hash, second.hash);
-    assert_ne!(first.hash, simulate(2, 3, 20, None).hash);
+    assert_ne!(first.hash, simulate(3, 3, 20, None).hash);
     assert!(first.revisions > 100, "too few commands were committed: {first:?}");
     assert!(first.activity.contains_key(&Activity::Restored), "no restore was checked");
 }
