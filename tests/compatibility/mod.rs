@@ -149,7 +149,7 @@ impl ReleasedData {
                 return;
             }
             // Raising the level is a change too.
-            if head.err.contains("UPGRADE_UNFINISHED") {
+            if field(&head, "problem").is_some_and(|it| it.contains("feature level 12")) {
                 self.confirm_time();
             }
             assert!(Instant::now() < deadline, "{head:?}\n{}", self.node.log_tail());
