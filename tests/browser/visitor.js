@@ -1,7 +1,7 @@
 // A keyboard-only browser user, and the checks applied to every page that they see.
 
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -148,7 +148,9 @@ export async function createVisitor(browser, address, options = {}) {
         page.waitForEvent("download"),
         page.keyboard.press("Enter"),
       ]);
-      return readFileSync(await file.path(), "utf8");
+      const path = await file.path();
+      const isWorkbook = file.suggestedFilename().endsWith(".xlsx");
+      return isWorkbook ? readWorkbook(path) : readFileSync(path, "utf8");
     },
     /**
      * Waits until the page shows `text`. If `name` is given, also checks the page for problems
@@ -316,4 +318,13 @@ export function auditResults() {
   if (checked.status !== 0)
     problems.push(`Nu checker: ${checked.error ?? checked.stdout + checked.stderr}`);
   return { pages: audited.size, problems };
+}
+
+/** Returns the XML of a workbook's parts. @param {string} path */
+function readWorkbook(path) {
+  const script = `
+import sys, zipfile
+book = zipfile.ZipFile(sys.argv[1])
+sys.stdout.buffer.writelines(map(book.read, book.namelist()))`;
+  return execFileSync("python3", ["-c", script, path], { encoding: "utf8" });
 }
