@@ -326,7 +326,7 @@ fn announce_listening(config: &Configuration, peers: SocketAddr, callers: Option
 
 /// Waits until the node knows a leader and has not diverged from its peers, which shows that the
 /// peers accept the node's identity keys. Then records the fingerprints of those keys, and prints
-/// that the node is ready once it has caught up.
+/// that the node is ready once it has caught up and serves clients.
 async fn announce_when_ready(replica: Replica, node: u64, key_record: KeyFingerprints) {
     wait_for_leader(&replica, |status| !status.diverged).await;
     if let Err(error) = key_record.save(&replica.agreement().identity_keys()) {
@@ -334,12 +334,14 @@ async fn announce_when_ready(replica: Replica, node: u64, key_record: KeyFingerp
     }
 
     // A node that is still behind may have to load a checkpoint, during which it does not vote.
-    let leader = wait_for_leader(&replica, |status| status.staleness.is_some()).await;
+    let is_ready =
+        |status: &replica::Status| status.staleness.is_some() && replica.is_level_served();
+    let leader = wait_for_leader(&replica, is_ready).await;
     Notice::Ready { node, leader }.print(process::current());
 }
 
 /// Returns the leader's ID, once the node knows one and its status meets the condition.
-async fn wait_for_leader(replica: &Replica, condition: fn(&replica::Status) -> bool) -> u64 {
+async fn wait_for_leader(replica: &Replica, condition: impl Fn(&replica::Status) -> bool) -> u64 {
     loop {
         let status = replica.status();
         if let Some(leader) = &status.leader
