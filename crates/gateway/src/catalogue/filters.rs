@@ -3,8 +3,8 @@
 use crate::errors::ApiError;
 use api::{FieldError, Problem, names};
 use i18n::t;
-use ledger::View;
 use ledger::model::{FacilityId, InstitutionCode};
+use ledger::{Rejection, View};
 use occupancy::Region;
 
 /// Parses an institution code filter; `None` if it is empty.
@@ -25,8 +25,8 @@ pub(crate) fn parse_region(
         (Region::Country, None)
     } else if region.starts_with("facilities/") {
         let id = names::facility(view, "region", region)?;
-        let clues = view.facility(id).map(|facility| facility.clues.to_string());
-        (Region::Hospital(clues.unwrap_or_default()), Some(id))
+        let facility = view.facility(id).ok_or(Rejection::UnknownFacility)?;
+        (Region::Hospital(facility.clues.to_string()), Some(id))
     } else {
         let problem = || Problem::MalformedValue(t!("occupancy-region-unknown").into());
         let state = geography::find_state(&region.to_ascii_uppercase())

@@ -43,8 +43,10 @@ pub(crate) async fn report(gateway: &GatewayState, language: Language) -> v1::Ge
     // unresponsive peer is already reported as a problem.
     let peers = status.members.iter().filter(|entry| !entry.is_silent).map(|entry| entry.member.id);
     for peer in peers.filter(|peer| *peer != status.node) {
-        let report = Report::decode(gateway.replica.health_report(peer)).unwrap_or_default();
-        problems.extend(report.problems(peer, language));
+        match Report::decode(gateway.replica.health_report(peer)) {
+            Ok(report) => problems.extend(report.problems(peer, language)),
+            Err(error) => tracing::warn!(peer = peer.0, %error, "cannot decode a health report"),
+        }
     }
     problems.order_by_key(|problem| (Reverse(problem.severity), problem.node_id));
     v1::GetHealthResponse {
