@@ -143,8 +143,13 @@ pub fn parse_institution(input: Option<&v1::Institution>) -> Result<PutInstituti
     let input = input.ok_or_else(|| FieldError::new("institution", Problem::Missing))?;
     let parse = || {
         let code = names::institution("name", &input.name)?;
-        let holidays = input.holidays.as_ref().map(schedule::parse_holidays).transpose();
-        let holidays = holidays.map_err(|error| error.within("holidays"))?.map(Arc::new);
+        let holidays = input
+            .holidays
+            .as_ref()
+            .map(schedule::parse_holidays)
+            .transpose()
+            .map_err(|error| error.within("holidays"))?
+            .map(Arc::new);
         let institution =
             Institution { name: parse_name(&input.display_name)?, holidays, changed: None };
         Ok(PutInstitution { code, institution, expected: None })

@@ -35,8 +35,8 @@ impl AccountManager {
         // accounts, the nurse could take over a colleague's account and keep using it after the
         // token expires.
         let is_token = matches!(caller.authentication, Authentication::Token(_));
-        let works_at = if is_token { None } else { caller.facility };
-        let works_at = works_at.and_then(|clues| view.resolve_clues(&clues));
+        let works_at =
+            caller.facility.filter(|_| !is_token).and_then(|clues| view.resolve_clues(&clues));
         Some(Self { author, facility: Some(view.managed_facility(author, works_at)?) })
     }
 }

@@ -230,28 +230,20 @@ impl<'a, T: Transport> Sender<'a, T> {
     }
 
     fn result_commands(&self, batch: &[Completed]) -> Vec<Command> {
-        let medium = self.medium;
-        let operation =
-            |&(Attempt { commitment, sequence, .. }, provider): &Completed| match provider {
-                Some(provider) => {
-                    let status = ReceiptStatus::Accepted;
-                    Operation::RecordReceipt(RecordReceipt {
-                        commitment,
-                        sequence,
-                        provider,
-                        status,
-                    })
-                }
-                None => {
-                    let accepted = false;
-                    Operation::RecordDelivery(RecordDelivery {
-                        commitment,
-                        sequence,
-                        medium,
-                        accepted,
-                    })
-                }
-            };
+        let operation = |&(attempt, provider): &Completed| match provider {
+            Some(provider) => Operation::RecordReceipt(RecordReceipt {
+                commitment: attempt.commitment,
+                sequence: attempt.sequence,
+                provider,
+                status: ReceiptStatus::Accepted,
+            }),
+            None => Operation::RecordDelivery(RecordDelivery {
+                commitment: attempt.commitment,
+                sequence: attempt.sequence,
+                medium: self.medium,
+                accepted: false,
+            }),
+        };
         batch.iter().map(operation).map(Command::without_request_id).collect()
     }
 }
