@@ -426,6 +426,7 @@ fn scopes(ledger: &Ledger) -> Vec<(Scope, BTreeSet<FacilityId>)> {
 }
 
 #[test]
+#[ignore = "suite: simulations"]
 fn figures_match_a_recount_of_the_journal() {
     let mut seen = Vec::new();
     for (seed, (ledger, journal)) in support::map_seeds(SEEDS, |seed| (seed, simulate(seed))) {

@@ -232,6 +232,7 @@ async fn damaged_value_is_not_served_and_is_repaired_from_a_peer() {
 }
 
 #[tokio::test(start_paused = true)]
+#[ignore = "suite: stress"]
 async fn damage_that_no_call_reads_is_repaired_after_a_restart() {
     let mut world = cluster(3).await;
     world.crash(2).await;

@@ -180,6 +180,7 @@ fn file_past_a_limit_is_rejected_whole() {
 }
 
 #[test]
+#[ignore = "suite: stress"]
 fn past_months_do_not_count_towards_the_limit() {
     let past = "2026-11-16,9:00,A B\n".repeat(IMPORTED_APPOINTMENTS_MAX + 1);
 

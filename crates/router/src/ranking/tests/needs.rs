@@ -96,6 +96,7 @@ impl Country {
 }
 
 #[test]
+#[ignore = "suite: capacity"]
 fn ranking_matches_exhaustive_scan_with_estimated_times() {
     check_with_estimated_times(QUICK_NEED_COUNT);
 }
