@@ -23,6 +23,8 @@ enum Command {
     Run(simulations::commands::run::Arguments),
     /// Rerun one seed of `run`, optionally with its trace
     Replay(simulations::commands::replay::Arguments),
+    /// Check that every emergency reaches a phone, while SMS providers and leaders fail
+    Alerts(simulations::commands::alerts::Arguments),
     /// Measure how long bookings are unavailable after the leader loses power
     Failover(simulations::commands::failover::Arguments),
     /// Check determinism: run each seed twice and compare the traces
@@ -48,6 +50,7 @@ fn main() -> ExitCode {
         Command::Mistakes(arguments) => simulations::commands::mistakes::run(&arguments),
         Command::Run(arguments) => simulations::commands::run::run(&arguments),
         Command::Replay(arguments) => simulations::commands::replay::run(&arguments),
+        Command::Alerts(arguments) => simulations::commands::alerts::run(&arguments),
         Command::Failover(arguments) => simulations::commands::failover::run(&arguments),
         Command::Meta(arguments) => simulations::commands::meta::run(&arguments),
         Command::Mutants(arguments) => simulations::commands::mutants::run(&arguments),

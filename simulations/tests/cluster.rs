@@ -1,7 +1,7 @@
 //! Cluster simulation tests: runs are deterministic, seeds have no violations, and every mutant is
 //! caught.
 
-use simulations::cluster::{Activity, Mutant, RunConfig, RunResult, run};
+use simulations::cluster::{Activity, Mutant, RunConfig, RunResult, run, run_night};
 
 fn simulate(seed: u64, nodes: u64, seconds: u64, mutant: Option<Mutant>) -> RunResult {
     run(RunConfig { seed, nodes, seconds, mutant, show_trace: false })
@@ -17,6 +17,7 @@ const REGRESSION_SEEDS: usize = 6;
 
 /// Runs must be deterministic, or no failure found by the other tests could be reproduced.
 #[test]
+#[ignore = "suite: simulations"]
 fn same_seed_gives_the_same_trace() {
     let first = simulate(2, 3, 20, None);
     let second = simulate(2, 3, 20, None);
@@ -73,4 +74,17 @@ fn every_disk_network_and_client_mutant_is_caught() {
         println!("{mutant:?}: caught by seed {caught:?} of {within}");
         assert!(caught.is_some(), "{mutant:?} was not caught in {within} seeds");
     }
+}
+
+#[test]
+#[ignore = "suite: simulations"]
+fn every_emergency_reaches_a_phone_but_not_by_the_last_releases_rules() {
+    for seed in 1..=6 {
+        let result = run_night(seed, true);
+        assert!(result.violations.is_empty(), "seed {seed}: {:#?}", result.violations);
+        assert!(result.told_count > 10, "seed {seed}: {result:?}");
+    }
+
+    let is_untold = |violation: &String| violation.contains("reached no phone");
+    assert!((1..=6).any(|seed| run_night(seed, false).violations.iter().any(is_untold)));
 }

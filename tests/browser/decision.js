@@ -103,6 +103,21 @@ export const decisionTasks = {
     await closeReferral(desk);
   },
 
+  async "an open recommendation changes when its hospital suspends"(fixture) {
+    const { desk, demo } = fixture;
+    await typeNeed(desk, "urgencias adulto rojo");
+    const first = await desk.page.locator("[name=place]").first().inputValue();
+    const [hospital] = first.split("/services/");
+
+    const suspension = { reason: "SUSPENSION_REASON_EQUIPMENT", duration: "600s" };
+    await demo.call("operator", `${hospital}:suspend`, suspension);
+    if (fixture.script) await desk.expectUpdate("La recomendación cambió");
+    else await desk.page.reload();
+    assert.ok(!(await sendAsRecommended(fixture)).startsWith(hospital));
+    await closeReferral(desk);
+    await demo.call("operator", `${hospital}:resume`, {});
+  },
+
   async "a desk corrects what was understood"({ desk }) {
     await typeNeed(desk, "UCI hombre 40 años bentilador rojo (TA 80/40) zumbido");
     await desk.expectText(/con ventilador.*zumbido.*se leyó como «ventilador»/);

@@ -178,7 +178,12 @@ export function startBrowser() {
     }).trim();
   return chromium.launch({
     executablePath: process.env.CHROMIUM ?? findChromium(),
-    args: ["--disable-gpu", "--disable-smooth-scrolling"],
+    // A board counts as watched only if it can sound, as it can once staff have touched it.
+    args: [
+      "--disable-gpu",
+      "--disable-smooth-scrolling",
+      "--autoplay-policy=no-user-gesture-required",
+    ],
     // Start Chromium without libfaketime (see tests/dates.sh), which makes it busy-loop. It needs
     // no fake clock, because pages take their time from the server.
     env: { ...process.env, LD_PRELOAD: "" },

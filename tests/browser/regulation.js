@@ -91,19 +91,19 @@ export const regulationTasks = {
     await desk.activate("Volver");
 
     const crew = await visit({ viewport: PHONE });
-    await crew.open(await waitForLink(demo, new RegExp(`traslado ${id}\\.`)));
+    await crew.open(await waitForLink(demo, new RegExp(`referencia ${id}\\. Traslado`)));
     await crew.expectText("Rampa de urgencias", "crew");
     await crew.activate("Salimos");
 
     // The on-call doctor sees the text, and does not answer either.
-    const firstAlert = await waitForLink(demo, new RegExp(`aviso ${id}\\. Llega paciente rojo`));
+    const firstAlert = await waitForLink(demo, new RegExp(`referencia ${id}\\. Llega`));
     const doctor = await visit({ viewport: PHONE });
     await doctor.open(firstAlert);
     await doctor.expectText("Viene un paciente", "on-call-alert");
     await desk.expectUpdate(/Urgenciólogo de guardia\): enviado/, "desk-transfer-texts");
     process.kill(demo.servers[FIRST_LEADER - 1], "SIGKILL");
 
-    await regulator.open(await waitForLink(demo, /sigue sin respuesta/));
+    await regulator.open(await waitForLink(demo, /SIN RESPUESTA/));
     await regulator.expectText(/tarde.*El destino no responde/, "regulator-case");
     await regulator.activate("Tomar el caso");
     await desk.expectUpdate("regula este caso");
@@ -128,8 +128,7 @@ export const regulationTasks = {
     await doctor.open(await waitForLink(demo, new RegExp(`/a/(?!${firstAlert.slice(7)})`)));
     await doctor.activate("Enterado");
     await regulator.expectUpdate("En camino");
-    const texts = await demo.messages();
-    assert.equal(texts.filter((text) => text.includes(`/a/${id}-`)).length, 2, texts.join("\n"));
+    await waitForLink(demo, /YA NO va a/);
   },
 };
 

@@ -275,6 +275,27 @@ export const wardTasks = {
     await ward.expectUpdate(/Ya no vienen.*Se canceló la reserva/, "ward-called-off");
   },
 
+  async "a board says when it cannot sound, and still sounds after a press"(fixture) {
+    const { ward, demo, script } = fixture;
+    if (!script) return;
+    await reportBeds(demo, 12);
+    const id = await refer(demo);
+    await ward.open("/web/ward/");
+    const banner = ward.page.locator("#silent");
+
+    await ward.page.evaluate(() => localStorage.setItem("muted", "yes"));
+    await ward.page.reload();
+    await banner.waitFor({ state: "visible" });
+    await ward.page.click("#sound");
+    await banner.waitFor({ state: "hidden" });
+
+    await ward.page.locator(caseRow(id)).getByRole("button", { name: "Aceptar" }).click();
+    await ward.expectUpdate("Llegó");
+    await ward.page.waitForTimeout(1500);
+    assert.ok(await banner.isHidden());
+    await demo.call("desk", `referrals/${id}:close`, { reason: "CLOSE_REASON_WITHDRAWN" });
+  },
+
   async "a ward acknowledges only the casualties that it saw"({ ward, demo }) {
     await acknowledgeAll(demo);
     const { knownAt, need } = await bedRequest(demo);

@@ -35,6 +35,8 @@ pub struct MessageReceivers {
     pub settings: String,
     /// While this is set, the gateway reads requests but does not answer them.
     pub hangs: Arc<AtomicBool>,
+    /// While this is set, the gateway closes each connection unread.
+    pub is_down: Arc<AtomicBool>,
     requests: Arc<Mutex<Vec<Value>>>,
 }
 
@@ -55,13 +57,16 @@ impl MessageReceivers {
         let hangs = Arc::<AtomicBool>::default();
         let requests = Arc::<Mutex<Vec<Value>>>::default();
         let shared = (Arc::clone(&hangs), Arc::clone(&requests));
+        let is_down = Arc::<AtomicBool>::default();
+        let refuses = Arc::clone(&is_down);
         std::thread::spawn(move || {
-            for stream in listener.incoming().map_while(Result::ok) {
+            let streams = listener.incoming().map_while(Result::ok);
+            for stream in streams.filter(|_| !refuses.load(Ordering::Relaxed)) {
                 let (hangs, requests) = shared.clone();
                 std::thread::spawn(move || handle_gateway_request(&stream, &hangs, &requests));
             }
         });
-        Self { _directory: directory, mail_server, settings, hangs, requests }
+        Self { _directory: directory, mail_server, settings, hangs, is_down, requests }
     }
 
     /// Returns the bodies that the gateway received, oldest first.

@@ -206,6 +206,9 @@ fn changed_resources(view: &View, event: &Event) -> Vec<String> {
     let facility = |id| names::facility_name(view, view.surviving_facility(id));
     let mut changed: Vec<String> = event.facility.map(facility).into_iter().collect();
     changed.extend(event.kind.commitment().map(names::booking_name));
+    if matches!(event.kind, EventKind::Suspended { .. } | EventKind::Resumed { .. }) {
+        changed.push(names::ALL_SUSPENSIONS.to_owned());
+    }
     if let EventKind::Care(care) = &event.kind
         && matches!(care.change, CareChange::AttachmentAdded | CareChange::AttachmentRemoved)
         && let Some(attachment) = view.attachments().get(AttachmentId(care.number))

@@ -69,3 +69,6 @@ pub const WEBHOOK_AGE_SECONDS_MAX: u64 = 300;
 
 /// The minimum length of a secret that the operator chooses to authenticate a provider.
 pub const CALLBACK_SECRET_CHARS_MIN: usize = 24;
+
+/// The most referrals that an SMS lists by number. Its link covers all of them.
+pub const REFERRALS_LISTED_MAX: usize = 3;

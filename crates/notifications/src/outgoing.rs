@@ -2,6 +2,7 @@
 
 use crate::wording::WhatsAppTemplate;
 use i18n::Language;
+use ledger::limits::TEXT_VALID_SECONDS;
 use serde::Serialize;
 
 /// A message for one recipient. It is also the JSON body that the gateway receives.
@@ -37,6 +38,12 @@ impl OutgoingMessage {
     pub const REPLY: &str = "reply";
     /// The kind of a text to on-call staff, a regulator or an ambulance crew.
     pub const TRANSFER: &str = "transfer";
+
+    /// Returns after how many seconds a provider should drop the message, if it gets outdated soon.
+    #[must_use]
+    pub fn valid_seconds(&self) -> Option<u64> {
+        (self.kind == Self::TRANSFER).then_some(TEXT_VALID_SECONDS)
+    }
 }
 
 fn language_tag<S: serde::Serializer>(language: &Language, out: S) -> Result<S::Ok, S::Error> {

@@ -1,4 +1,4 @@
-//! Parses what a patient answers by text.
+//! Parses what a patient or an on-call doctor answers by text.
 
 use characters::folded_words;
 use unicode_normalization::UnicodeNormalization;
@@ -9,8 +9,10 @@ const DOUBTS: [char; 5] = ['?', '¿', '❓', '❔', '🤔'];
 /// An unambiguous answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reply {
-    /// Confirm the appointment, or accept the offer, with this number.
+    /// Confirm the appointment, accept the offer, or acknowledge the referral with this number.
     Confirm(u64),
+    /// Acknowledge an alert, with or without its referral's number.
+    Acknowledge(Option<u64>),
     /// Cancel the appointment, or decline the offer, with this number.
     Cancel(u64),
     /// Send no more messages to this phone.
@@ -30,8 +32,9 @@ impl Reply {
         }
 
         let words = folded_words(&text);
-        let is_filler =
-            |word: &str| ["la", "mi", "cita", "folio", "gracias", "por", "favor"].contains(&word);
+        let is_filler = |word: &str| {
+            ["la", "mi", "cita", "folio", "referencia", "gracias", "por", "favor"].contains(&word)
+        };
         let text = words.into_iter().filter(|word| !is_filler(word)).collect::<Vec<_>>().join(" ");
         let keyword = text.trim_end_matches(|letter: char| letter.is_ascii_digit());
         let number = &text[keyword.len()..];
@@ -41,6 +44,10 @@ impl Reply {
             "si" | "si confirmo" | "confirmar" | "confirmo" | "yes" | "confirm" => {
                 number.parse().ok().map(Self::Confirm)
             }
+            "enterado" | "enterada" | "recibido" | "recibida" | "ok" | "ack" => match number {
+                "" => Some(Self::Acknowledge(None)),
+                number => Some(Self::Acknowledge(Some(number.parse().ok()?))),
+            },
             "cancelar" | "cancela" | "cancelo" | "cancel" => number.parse().ok().map(Self::Cancel),
             _ => None,
         }
@@ -71,6 +78,8 @@ mod tests {
             ("Si\u{301} 7 👍🏽❤\u{fe0f}", Reply::Confirm(7)),
             ("\u{feff}CANCE\u{ad}LAR\u{a0}\u{202a}11\u{200b}21\u{202c}🙏", Reply::Cancel(1121)),
             ("“*Cancelar* 7\u{fe0f}\u{20e3}”…", Reply::Cancel(7)),
+            ("Enterada, gracias", Reply::Acknowledge(None)),
+            ("ENTERADO referencia 184", Reply::Acknowledge(Some(184))),
             ("Baja.", Reply::OptOut),
             ("ALTA", Reply::OptIn),
         ] {
@@ -91,6 +100,7 @@ mod tests {
             "cancelar 7 8",
             "si 7 o cancelar 7",
             "baja 7",
+            "no enterado",
             "cancelar 7❓",
             "¿cancelar 7",
             "cancelar 7🙏8",

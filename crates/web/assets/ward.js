@@ -68,20 +68,29 @@ updateTitle();
 addEventListener("refresh", updateTitle);
 
 let reportedAt = 0;
+let isReportedOpen = false;
 /** The tab keeps its number from page to page, and through a reload. */
 const screenNumber = sessionStorage.screen ?? `${crypto.getRandomValues(new Uint32Array(1))[0]}`;
-/** Whether staff would notice a new patient. A hidden tab alerts them only with `data-background`. */
-const isWatched = () => !document.hidden || document.querySelector("[data-background]") !== null;
+/**
+ * Whether staff would notice a new patient. A hidden tab alerts them only with `data-background`,
+ * and a board only if it can sound.
+ */
+const isWatched = () =>
+  (!document.hidden || document.querySelector("[data-background]") !== null) &&
+  document.querySelector("#silent:not([hidden])") === null;
 
 /** Says that the page is open, or that its silence is no outage. @param {boolean} isOpen */
 function reportPresence(isOpen) {
   reportedAt = Date.now();
+  isReportedOpen = isOpen;
   const fields = new URLSearchParams({ open: `${isOpen}`, screen: screenNumber });
   navigator.sendBeacon("/web/ward/presence", fields);
 }
 
 function reportIfDue() {
-  if (isWatched() && Date.now() - reportedAt > PRESENCE_MS) reportPresence(true);
+  if (!isWatched()) {
+    if (isReportedOpen) reportPresence(false);
+  } else if (Date.now() - reportedAt > PRESENCE_MS) reportPresence(true);
 }
 
 const signOutForm = document.querySelector("form[action$=sign-out]");

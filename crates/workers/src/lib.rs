@@ -2,8 +2,8 @@
 //! request.
 //!
 //! Start at [`run`]. The workers search places for referrals, extend schedules, serve waiting
-//! lists and review bookings whose coverage ends. [`messages`] notifies patients. Servers and
-//! simulated clusters run the same code.
+//! lists and review bookings whose coverage ends. [`messages`] notifies patients, and
+//! [`transfers`] staff and crews. Servers and simulated clusters run the same code.
 //!
 //! Invariant: workers keep no durable state, and the ledger validates whatever they propose. A
 //! restart, a change of leader or a duplicate proposal is therefore harmless.
@@ -22,6 +22,7 @@ mod scanner;
 mod schedules;
 mod search_index;
 mod supervisor;
+pub mod transfers;
 
 pub use executor::Executor;
 pub use node::{Node, Observer};
@@ -29,7 +30,8 @@ pub use routine::schedule_routine_offer;
 pub use search_index::ServiceIndexCache;
 pub use supervisor::{report_proposal, restart_on_panic};
 
-/// Runs all workers except [`messages`] until the node stops. A worker that panics is restarted.
+/// Runs all workers except [`messages`] and [`transfers`] until the node stops. A worker that
+/// panics is restarted.
 pub async fn run(node: &Node) {
     let failures = || node.replica.failures().clone();
     tokio::join!(

@@ -116,3 +116,14 @@ pub const CONFIRMATION_AGE_SECONDS_MAX: u64 = 24 * 60 * 60;
 /// If a booked slot is closed and starts within this many seconds, the patient is notified even
 /// during the night's quiet hours, because they may start travelling before those hours end.
 pub const URGENT_NOTICE_SECONDS: u64 = 15 * 60 * 60;
+
+/// How long a text about a transfer may be without a result. It is well within the minute that a
+/// ward has for a red patient. A later result still counts.
+pub const TEXT_RESULT_SECONDS: u64 = 15;
+
+/// The least time between two texts of one kind to an on-call phone. Patients who come in between
+/// share the second.
+pub const TEXT_GAP_SECONDS: u64 = 30;
+
+/// The same after a text that failed, which woke nobody.
+pub const TEXT_FAILURE_GAP_SECONDS: u64 = 5;

@@ -2,6 +2,7 @@
 
 use super::counters::{CallResult, Counters};
 use super::inbox::Inbox;
+use super::night::Carriers;
 use super::trace::Trace;
 use replica::Replica;
 use std::sync::Arc;
@@ -9,7 +10,13 @@ use tokio::sync::watch;
 use workers::{Executor, Node, Observer, ServiceIndexCache};
 
 /// Runs the workers until the node is killed, and records what they propose.
-pub async fn run_workers(replica: Replica, trace: Trace, counters: Counters, inbox: Arc<Inbox>) {
+pub async fn run_workers(
+    replica: Replica,
+    trace: Trace,
+    counters: Counters,
+    inbox: Arc<Inbox>,
+    carriers: Arc<Carriers>,
+) {
     let id = replica.status().node.0;
     let observer: Observer = Box::new(move |commands, result| {
         trace.add_line(format_args!("worker of node {id} proposed {}: {result:?}", commands.len()));
@@ -37,5 +44,10 @@ pub async fn run_workers(replica: Replica, trace: Trace, counters: Counters, inb
             () = workers::messages::run(&node, Arc::clone(&inbox)) => {}
         }
     };
-    tokio::join!(workers::run(&node), messages);
+    let texts = async {
+        if carriers.is_open() {
+            workers::transfers::run(&node, &*carriers).await;
+        }
+    };
+    tokio::join!(workers::run(&node), messages, texts);
 }

@@ -16,7 +16,6 @@ use rand_chacha::ChaCha8Rng;
 use replica::{ElectionTiming, Instant};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
-use tokio::runtime::{Builder, RngSeed};
 
 /// Parameters of a failover run.
 #[derive(Clone, Copy, Debug)]
@@ -87,12 +86,7 @@ impl DowntimeTracker {
 #[must_use]
 pub fn run_failover(config: FailoverConfig) -> FailoverResult {
     let seed = Seed(config.seed);
-    let runtime = Builder::new_current_thread()
-        .enable_time()
-        .start_paused(true)
-        .rng_seed(RngSeed::from_bytes(&seed.stream_seed("runtime").to_be_bytes()))
-        .build()
-        .expect("a runtime without I/O can always be built");
+    let runtime = seed.runtime();
     runtime.block_on(simulate(config, seed))
 }
 

@@ -284,6 +284,7 @@ impl Machine {
             trace.clone(),
             mesh.counters.clone(),
             Arc::clone(&mesh.inbox),
+            Arc::clone(&mesh.carriers),
         ));
         let node = Node { task_group, replica };
         mesh.attach(id, node.clone());

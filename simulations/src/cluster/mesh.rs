@@ -6,6 +6,7 @@ use super::counters::{Activity, CallResult, Counters};
 use super::gateway::find_canary;
 use super::inbox::Inbox;
 use super::mutant::Mutant;
+use super::night::Carriers;
 use super::trace::Trace;
 use bytes::Bytes;
 use rand::RngExt;
@@ -40,6 +41,8 @@ pub struct Mesh {
     pub counters: Counters,
     /// The receiver of the messages to patients.
     pub inbox: Arc<Inbox>,
+    /// The providers of the texts to staff and crews.
+    pub carriers: Arc<Carriers>,
     mutant: Option<Mutant>,
 }
 
@@ -121,6 +124,7 @@ impl Mesh {
             trace,
             counters: Counters::default(),
             inbox: Arc::default(),
+            carriers: Arc::default(),
             mutant,
         }
     }

@@ -32,7 +32,6 @@ use router::ServiceIndex;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
-use tokio::runtime::{Builder, RngSeed};
 
 /// The parameters of a run.
 #[derive(Clone, Copy, Debug)]
@@ -104,12 +103,7 @@ const TIMER_SLACK_MICROS: u64 = 2_000_000;
 pub fn run(config: RunConfig) -> RunResult {
     let seed = Seed(config.seed);
     panics::start_counting();
-    let runtime = Builder::new_current_thread()
-        .enable_time()
-        .start_paused(true)
-        .rng_seed(RngSeed::from_bytes(&seed.stream_seed("runtime").to_be_bytes()))
-        .build()
-        .expect("a runtime without I/O can always be built");
+    let runtime = seed.runtime();
     let mut result = runtime.block_on(simulate(config, seed));
     let panicked = panics::count();
     if panicked > 0 {

@@ -3,12 +3,23 @@
 use rand::SeedableRng;
 use rand_chacha::ChaCha8Rng;
 use sha2::{Digest, Sha256};
+use tokio::runtime::{Builder, RngSeed, Runtime};
 
 /// The seed of all randomness in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Seed(pub u64);
 
 impl Seed {
+    /// Creates a single-threaded runtime with simulated time, whose scheduling this seed decides.
+    pub fn runtime(self) -> Runtime {
+        Builder::new_current_thread()
+            .enable_time()
+            .start_paused(true)
+            .rng_seed(RngSeed::from_bytes(&self.stream_seed("runtime").to_be_bytes()))
+            .build()
+            .expect("a runtime without I/O can always be built")
+    }
+
     /// Derives the seed of a named random stream. Streams are independent, so drawing more values
     /// from one (such as the network's) does not change another (such as a desk's).
     pub fn stream_seed(self, stream: &str) -> u64 {

@@ -1,5 +1,6 @@
 //! The subcommands, one file each.
 
+pub mod alerts;
 pub mod casualties;
 pub mod drill;
 pub mod failover;

@@ -180,7 +180,7 @@ impl CommandDraft<'_> {
         let suggested = self.triage_suggestion();
         let advised = self.rng.once_in(3);
         let initial_offering = InitialOffering(advised.then(|| self.offering(true, &[])));
-        TriageReferral { referral, triage, suggested, initial_offering }
+        TriageReferral { referral, triage, suggested, initial_offering, etag: None }
     }
 
     pub fn make_offers(&mut self) -> Operation {
@@ -358,7 +358,12 @@ impl CommandDraft<'_> {
             self.pick_service(|ward| need.is_some_and(|need| need.suits_kind(ward.profile.kind)));
         let offering = (!self.rng.once_in(20)).then(|| self.offering(true, &[]));
         let initial_offering = InitialOffering(offering);
-        Operation::RedirectReferral(RedirectReferral { referral, ward, initial_offering })
+        Operation::RedirectReferral(RedirectReferral {
+            referral,
+            ward,
+            initial_offering,
+            etag: None,
+        })
     }
 
     /// Generates a complication for a patient who awaits a bed: the ward loses its beds or

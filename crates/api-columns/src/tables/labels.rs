@@ -9,9 +9,9 @@ pub use super::care_labels::{
     care_change, document_kind, document_request_status, line_status, study_status,
 };
 pub use super::referral_labels::{
-    acknowledgement, bed_alert, call_party, call_result, close_reason, decision_check, note_kind,
-    offer_answer, offer_kind, offer_refusal, referral_change, referral_owner, referral_stage, sex,
-    text_kind, text_status, triage,
+    acknowledgement, bed_alert, call_party, call_result, close_reason, decision_check, journey,
+    note_kind, offer_answer, offer_kind, offer_refusal, referral_change, referral_owner,
+    referral_stage, sex, text_kind, text_status, triage,
 };
 
 /// Defines functions that map an enum's number to its label. An unknown number from a newer server

@@ -6,6 +6,14 @@ use api::v1;
 use i18n::t;
 
 enum_labels! {
+    /// Returns the label of where a patient is.
+    journey(v1::journey::State) {
+        Unspecified: "unspecified", t!("regulation-unspecified");
+        NotLeft: "not_left", t!("regulation-journey-not-left");
+        OnTheWay: "on_the_way", t!("regulation-journey-on-the-way");
+        AtDoor: "at_door", t!("regulation-journey-at-door");
+        Received: "received", t!("regulation-journey-received");
+    }
     /// Returns the label of a referral event.
     referral_change(v1::referral_change::Kind) {
         Unspecified: "referral", t!("word-referral-change-referral");
@@ -39,6 +47,7 @@ enum_labels! {
         CrewDelayed: "crew_delayed", t!("regulation-event-crew-delayed");
         CrewAtDoor: "crew_at_door", t!("regulation-event-at-door");
         CrewNotAtDoor: "crew_not_at_door", t!("regulation-event-not-at-door");
+        CrewNotDeparted: "crew_not_departed", t!("regulation-event-not-departed");
         TransferNoted: "transfer_noted", t!("note-kind-transfer");
         QuestionAsked: "question_asked", t!("note-kind-question");
         QuestionAnswered: "question_answered", t!("note-kind-answer");
@@ -85,6 +94,7 @@ enum_labels! {
         CrewInDoubt: "crew_in_doubt", t!("regulation-kind-crew-in-doubt");
         CrewResumed: "crew_resumed", t!("regulation-kind-crew-resumed");
         StandDown: "stand_down", t!("regulation-kind-stand-down");
+        Sender: "sender", t!("regulation-kind-sender");
     }
 
     /// Returns the label of such a text's status.

@@ -75,6 +75,9 @@ sheet! {
             message.need.as_ref().filter(|it| it.pathway_assumed).map_or(0, |it| it.pathway),
             pathways::pathway,
         );
+        "journey" t!("column-referral-journey") =>
+            optional_label(message.journey.map_or(0, |it| it.state), labels::journey);
+        "etag" t!("column-referral-etag") => Cell::text(&message.etag);
     }
 }
 

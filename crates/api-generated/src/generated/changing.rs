@@ -129,6 +129,7 @@ changing! {
     CreateIncidentRequest,
     AddIncidentPatientsRequest,
     CancelIncidentRequest,
+    DeclineCasualtiesRequest,
     IdentifyPatientRequest,
     UndoIdentificationRequest,
     RecordCallRequest,

@@ -8767,6 +8767,67 @@ pub struct Coordination {
     pub ward_refusal_time: ::core::option::Option<::prost_types::Timestamp>,
     #[prost(message, optional, tag = "7")]
     pub crew_refusal_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, repeated, tag = "8")]
+    pub earlier_texts: ::prost::alloc::vec::Vec<TransferText>,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Journey {
+    #[prost(enumeration = "journey::State", tag = "1")]
+    pub state: i32,
+    #[prost(message, optional, tag = "2")]
+    pub depart_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "3")]
+    pub door_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "4")]
+    pub arrive_time: ::core::option::Option<::prost_types::Timestamp>,
+}
+/// Nested message and enum types in `Journey`.
+pub mod journey {
+    #[derive(
+        Clone,
+        Copy,
+        Debug,
+        PartialEq,
+        Eq,
+        Hash,
+        PartialOrd,
+        Ord,
+        ::prost::Enumeration
+    )]
+    #[repr(i32)]
+    pub enum State {
+        Unspecified = 0,
+        NotLeft = 1,
+        OnTheWay = 2,
+        AtDoor = 3,
+        Received = 4,
+    }
+    impl State {
+        /// String value of the enum field names used in the ProtoBuf definition.
+        ///
+        /// The values are not transformed in any way and thus are considered stable
+        /// (if the ProtoBuf definition does not change) and safe for programmatic use.
+        pub fn as_str_name(&self) -> &'static str {
+            match self {
+                Self::Unspecified => "STATE_UNSPECIFIED",
+                Self::NotLeft => "STATE_NOT_LEFT",
+                Self::OnTheWay => "STATE_ON_THE_WAY",
+                Self::AtDoor => "STATE_AT_DOOR",
+                Self::Received => "STATE_RECEIVED",
+            }
+        }
+        /// Creates an enum from field names used in the ProtoBuf definition.
+        pub fn from_str_name(value: &str) -> ::core::option::Option<Self> {
+            match value {
+                "STATE_UNSPECIFIED" => Some(Self::Unspecified),
+                "STATE_NOT_LEFT" => Some(Self::NotLeft),
+                "STATE_ON_THE_WAY" => Some(Self::OnTheWay),
+                "STATE_AT_DOOR" => Some(Self::AtDoor),
+                "STATE_RECEIVED" => Some(Self::Received),
+                _ => None,
+            }
+        }
+    }
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct CaseAssignment {
@@ -8826,6 +8887,8 @@ pub struct TransferText {
     pub status: i32,
     #[prost(message, optional, tag = "4")]
     pub send_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(string, tag = "5")]
+    pub hospital: ::prost::alloc::string::String,
 }
 /// Nested message and enum types in `TransferText`.
 pub mod transfer_text {
@@ -8852,6 +8915,7 @@ pub mod transfer_text {
         CrewInDoubt = 7,
         CrewResumed = 8,
         StandDown = 9,
+        Sender = 10,
     }
     impl Kind {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -8870,6 +8934,7 @@ pub mod transfer_text {
                 Self::CrewInDoubt => "KIND_CREW_IN_DOUBT",
                 Self::CrewResumed => "KIND_CREW_RESUMED",
                 Self::StandDown => "KIND_STAND_DOWN",
+                Self::Sender => "KIND_SENDER",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -8885,6 +8950,7 @@ pub mod transfer_text {
                 "KIND_CREW_IN_DOUBT" => Some(Self::CrewInDoubt),
                 "KIND_CREW_RESUMED" => Some(Self::CrewResumed),
                 "KIND_STAND_DOWN" => Some(Self::StandDown),
+                "KIND_SENDER" => Some(Self::Sender),
                 _ => None,
             }
         }
@@ -9785,6 +9851,10 @@ pub struct Referral {
     pub consent_due_time: ::core::option::Option<::prost_types::Timestamp>,
     #[prost(string, repeated, tag = "131")]
     pub return_wards: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(message, optional, tag = "132")]
+    pub journey: ::core::option::Option<Journey>,
+    #[prost(string, tag = "133")]
+    pub etag: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct WardAcknowledgement {
@@ -10030,6 +10100,7 @@ pub mod referral_change {
         CrewDelayed = 58,
         CrewAtDoor = 59,
         CrewNotAtDoor = 60,
+        CrewNotDeparted = 61,
     }
     impl Kind {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -10074,6 +10145,7 @@ pub mod referral_change {
                 Self::CrewDelayed => "KIND_CREW_DELAYED",
                 Self::CrewAtDoor => "KIND_CREW_AT_DOOR",
                 Self::CrewNotAtDoor => "KIND_CREW_NOT_AT_DOOR",
+                Self::CrewNotDeparted => "KIND_CREW_NOT_DEPARTED",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -10115,6 +10187,7 @@ pub mod referral_change {
                 "KIND_CREW_DELAYED" => Some(Self::CrewDelayed),
                 "KIND_CREW_AT_DOOR" => Some(Self::CrewAtDoor),
                 "KIND_CREW_NOT_AT_DOOR" => Some(Self::CrewNotAtDoor),
+                "KIND_CREW_NOT_DEPARTED" => Some(Self::CrewNotDeparted),
                 _ => None,
             }
         }
@@ -23911,6 +23984,12 @@ pub struct IncidentPatient {
     pub identified: bool,
     #[prost(message, optional, tag = "14")]
     pub reopen_deadline_time: ::core::option::Option<::prost_types::Timestamp>,
+    #[prost(message, optional, tag = "15")]
+    pub ward_kind: ::core::option::Option<ServiceKind>,
+    #[prost(message, optional, tag = "16")]
+    pub journey: ::core::option::Option<Journey>,
+    #[prost(string, tag = "17")]
+    pub etag: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct PatientGroup {
@@ -23995,6 +24074,39 @@ pub struct CancelIncidentRequest {
     pub author: ::core::option::Option<Author>,
     #[prost(string, tag = "15")]
     pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct DeclineCasualtiesRequest {
+    #[prost(string, tag = "1")]
+    pub name: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub facility: ::prost::alloc::string::String,
+    #[prost(message, repeated, tag = "3")]
+    pub groups: ::prost::alloc::vec::Vec<CasualtyGroup>,
+    #[prost(bool, tag = "4")]
+    pub suspend: bool,
+    #[prost(uint32, optional, tag = "13")]
+    pub policy_version: ::core::option::Option<u32>,
+    #[prost(message, optional, tag = "14")]
+    pub author: ::core::option::Option<Author>,
+    #[prost(string, tag = "15")]
+    pub request_id: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct CasualtyGroup {
+    #[prost(string, repeated, tag = "1")]
+    pub referrals: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(uint32, tag = "2")]
+    pub keep_count: u32,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct DeclineCasualtiesResponse {
+    #[prost(uint32, tag = "1")]
+    pub declined_count: u32,
+    #[prost(uint32, tag = "2")]
+    pub excess_count: u32,
+    #[prost(uint64, tag = "3")]
+    pub revision: u64,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct IdentifyPatientRequest {
@@ -24174,6 +24286,17 @@ pub mod incident_service_client {
             let path = "/cupo.v1.IncidentService/CancelIncident";
             crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
         }
+        pub async fn decline_casualties(
+            &mut self,
+            request: impl tonic::IntoRequest<super::DeclineCasualtiesRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::DeclineCasualtiesResponse>,
+            tonic::Status,
+        > {
+            let request = crate::unary::encode_request(request.into_request());
+            let path = "/cupo.v1.IncidentService/DeclineCasualties";
+            crate::unary::decode_response(crate::unary::send(&mut self.inner, path, request).await)
+        }
         pub async fn identify_patient(
             &mut self,
             request: impl tonic::IntoRequest<super::IdentifyPatientRequest>,
@@ -24246,6 +24369,13 @@ pub mod incident_service_server {
             request: tonic::Request<super::CancelIncidentRequest>,
         ) -> impl Future<Output = std::result::Result<
             tonic::Response<super::IncidentResponse>,
+            tonic::Status,
+        >> + Send;
+        fn decline_casualties(
+            &self,
+            request: tonic::Request<super::DeclineCasualtiesRequest>,
+        ) -> impl Future<Output = std::result::Result<
+            tonic::Response<super::DeclineCasualtiesResponse>,
             tonic::Status,
         >> + Send;
         fn identify_patient(
@@ -24369,6 +24499,14 @@ pub mod incident_service_server {
                     crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
                         let request = crate::unary::decode_request(request)?;
                         crate::unary::encode_response(T::cancel_incident(&inner, request).await)
+                    })))
+                }
+                "/cupo.v1.IncidentService/DeclineCasualties" => {
+                    let inner = Arc::clone(&self.inner);
+                    let limits = (self.max_decoding_message_size, self.max_encoding_message_size);
+                    crate::unary::serve(req, limits, Box::new(|request| Box::pin(async move {
+                        let request = crate::unary::decode_request(request)?;
+                        crate::unary::encode_response(T::decline_casualties(&inner, request).await)
                     })))
                 }
                 "/cupo.v1.IncidentService/IdentifyPatient" => {
@@ -26342,6 +26480,8 @@ pub struct ReferralChangeResponse {
     pub suggested_pathways: ::prost::alloc::vec::Vec<i32>,
     #[prost(bool, tag = "45")]
     pub needs_onset: bool,
+    #[prost(string, tag = "131")]
+    pub etag: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct AssessNeedRequest {
@@ -26414,6 +26554,8 @@ pub struct TriageReferralRequest {
     pub suggestion: ::core::option::Option<Suggestion>,
     #[prost(message, optional, tag = "4")]
     pub findings: ::core::option::Option<Findings>,
+    #[prost(string, tag = "5")]
+    pub etag: ::prost::alloc::string::String,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]
@@ -26589,6 +26731,8 @@ pub struct RedirectReferralRequest {
     pub overcapacity: bool,
     #[prost(string, optional, tag = "5")]
     pub expected_commitment: ::core::option::Option<::prost::alloc::string::String>,
+    #[prost(string, tag = "6")]
+    pub etag: ::prost::alloc::string::String,
     #[prost(uint32, optional, tag = "13")]
     pub policy_version: ::core::option::Option<u32>,
     #[prost(message, optional, tag = "14")]
@@ -30036,6 +30180,8 @@ pub struct GetAlertResponse {
     pub at_door: bool,
     #[prost(bool, tag = "12")]
     pub from_incident: bool,
+    #[prost(uint64, repeated, tag = "13")]
+    pub referral_ids: ::prost::alloc::vec::Vec<u64>,
 }
 /// Nested message and enum types in `GetAlertResponse`.
 pub mod get_alert_response {
@@ -30058,6 +30204,7 @@ pub mod get_alert_response {
         Arrived = 3,
         NotComing = 4,
         NotEmergency = 5,
+        Replaced = 6,
     }
     impl State {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -30072,6 +30219,7 @@ pub mod get_alert_response {
                 Self::Arrived => "STATE_ARRIVED",
                 Self::NotComing => "STATE_NOT_COMING",
                 Self::NotEmergency => "STATE_NOT_EMERGENCY",
+                Self::Replaced => "STATE_REPLACED",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -30083,6 +30231,7 @@ pub mod get_alert_response {
                 "STATE_ARRIVED" => Some(Self::Arrived),
                 "STATE_NOT_COMING" => Some(Self::NotComing),
                 "STATE_NOT_EMERGENCY" => Some(Self::NotEmergency),
+                "STATE_REPLACED" => Some(Self::Replaced),
                 _ => None,
             }
         }
@@ -30181,6 +30330,8 @@ pub struct GetTransferResponse {
     pub revision: u64,
     #[prost(bool, tag = "18")]
     pub resumed: bool,
+    #[prost(message, optional, tag = "19")]
+    pub journey: ::core::option::Option<Journey>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct ReportTransferRequest {
@@ -30220,6 +30371,7 @@ pub mod report_transfer_request {
         AtDoor = 3,
         NotAtDoor = 4,
         Confirmed = 5,
+        NotDeparted = 6,
     }
     impl Step {
         /// String value of the enum field names used in the ProtoBuf definition.
@@ -30234,6 +30386,7 @@ pub mod report_transfer_request {
                 Self::AtDoor => "STEP_AT_DOOR",
                 Self::NotAtDoor => "STEP_NOT_AT_DOOR",
                 Self::Confirmed => "STEP_CONFIRMED",
+                Self::NotDeparted => "STEP_NOT_DEPARTED",
             }
         }
         /// Creates an enum from field names used in the ProtoBuf definition.
@@ -30245,6 +30398,7 @@ pub mod report_transfer_request {
                 "STEP_AT_DOOR" => Some(Self::AtDoor),
                 "STEP_NOT_AT_DOOR" => Some(Self::NotAtDoor),
                 "STEP_CONFIRMED" => Some(Self::Confirmed),
+                "STEP_NOT_DEPARTED" => Some(Self::NotDeparted),
                 _ => None,
             }
         }

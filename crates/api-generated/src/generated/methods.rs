@@ -272,6 +272,7 @@ calls! {
         create_incident(CreateIncidentRequest) -> IncidentResponse = "/cupo.v1.IncidentService/CreateIncident";
         add_incident_patients(AddIncidentPatientsRequest) -> IncidentResponse = "/cupo.v1.IncidentService/AddIncidentPatients";
         cancel_incident(CancelIncidentRequest) -> IncidentResponse = "/cupo.v1.IncidentService/CancelIncident";
+        decline_casualties(DeclineCasualtiesRequest) -> DeclineCasualtiesResponse = "/cupo.v1.IncidentService/DeclineCasualties";
         identify_patient(IdentifyPatientRequest) -> ChangeResponse = "/cupo.v1.IncidentService/IdentifyPatient";
         undo_identification(UndoIdentificationRequest) -> UndoResponse = "/cupo.v1.IncidentService/UndoIdentification";
         get_incident(GetIncidentRequest) -> IncidentResponse = "/cupo.v1.IncidentService/GetIncident";
@@ -425,6 +426,8 @@ wire! {
     CreateIncidentRequest,
     CreateReferralRequest,
     DecideBookingRequest,
+    DeclineCasualtiesRequest,
+    DeclineCasualtiesResponse,
     DeclineDocumentRequest,
     DispenseLineRequest,
     DisputeBookingRequest,

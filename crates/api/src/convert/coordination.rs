@@ -10,14 +10,16 @@ use i18n::t;
 use ledger::View;
 use ledger::limits::{ON_CALL_PHONES_MAX, PHONE_BYTES_MAX};
 use ledger::model::{
-    Author, CallParty, CallResult, CaseCall, Crew, FacilityId, OnCall, OnCallPhone, Referral,
-    ServiceId, StaffMember, Text, TransferText,
+    Author, CallParty, CallResult, CaseCall, Coordination, Crew, FacilityId, Journey, NeedKind,
+    OnCall, OnCallPhone, Referral, ServiceId, StaffMember, Text, TransferText,
 };
 use ledger::operations::{PutOnCall, RecordCaseCall};
 
 /// Converts what is known of a referral's regulator, calls, texts and crew.
 pub(crate) fn message(view: &View, referral: &Referral) -> Option<v1::Coordination> {
-    let stored = referral.coordination.as_ref()?;
+    let is_empty =
+        |it: &Coordination| *it == Coordination { journey: it.journey, ..Coordination::default() };
+    let stored = referral.coordination.as_deref().filter(|it| !is_empty(it))?;
     let assignment = view.case_assignment(referral).map(|it| v1::CaseAssignment {
         regulator: Some(staff_contact(view, it.regulator)),
         centre: facility_contact(view, it.centre),
@@ -28,7 +30,8 @@ pub(crate) fn message(view: &View, referral: &Referral) -> Option<v1::Coordinati
     Some(v1::Coordination {
         assignment,
         calls: stored.calls.iter().map(|call| call_message(view, call)).collect(),
-        texts: referral.current_texts().map(text_message).collect(),
+        texts: text_messages(view, referral, true),
+        earlier_texts: text_messages(view, referral, false),
         crew: referral.crew().map(|crew| crew_message(referral, crew)),
         crew_unconfirmed: referral.awaits_crew_confirmation(),
         ward_refusal_time: referral.refusal_time(CallParty::Destination).and_then(time::timestamp),
@@ -47,13 +50,55 @@ fn call_message(view: &View, call: &CaseCall) -> v1::CaseCall {
     }
 }
 
-fn text_message(text: &TransferText) -> v1::TransferText {
+/// Converts the current or the earlier texts. A repeat with the same result replaces its original.
+fn text_messages(view: &View, referral: &Referral, is_current: bool) -> Vec<v1::TransferText> {
+    let texts = referral.texts();
+    let is_repeated = |index: usize, text: &TransferText| {
+        let next = texts[index + 1..].iter().find(|later| later.topic == text.topic);
+        next.is_some_and(|next| next.status == text.status)
+    };
+
+    texts
+        .iter()
+        .enumerate()
+        .filter(|(index, text)| {
+            referral.is_current(text) == is_current && !is_repeated(*index, text)
+        })
+        .map(|(_, text)| text_message(view, text))
+        .collect()
+}
+
+fn text_message(view: &View, text: &TransferText) -> v1::TransferText {
+    let hospital = text.topic.bed.and_then(|bed| view.facility(view.service(bed.ward)?.facility));
     v1::TransferText {
         kind: text.topic.kind as i32,
         recipient: text.topic.phone.as_ref().map_or_else(String::new, |it| it.label.to_string()),
         status: text.status as i32,
         send_time: time::timestamp(text.started),
+        hospital: hospital.map_or_else(String::new, |it| it.profile.name.to_string()),
     }
+}
+
+/// Converts where a patient is; `None` for an appointment, and for a transfer that was called off.
+#[must_use]
+pub fn journey_message(referral: &Referral) -> Option<v1::Journey> {
+    use v1::journey::State;
+
+    let journey = referral.journey();
+    let (state, at_door, arrived) = match journey {
+        _ if !matches!(referral.need.kind, NeedKind::Bed { .. }) => return None,
+        Journey::Received { at_door, arrived, .. } => (State::Received, at_door, arrived),
+        _ if !referral.awaits_bed() => return None,
+        Journey::NotLeft => (State::NotLeft, None, None),
+        Journey::OnTheWay { .. } => (State::OnTheWay, None, None),
+        Journey::AtDoor { since, .. } => (State::AtDoor, Some(since), None),
+    };
+    Some(v1::Journey {
+        state: state.into(),
+        depart_time: journey.departed().and_then(time::timestamp),
+        door_time: at_door.and_then(time::timestamp),
+        arrive_time: arrived.and_then(time::timestamp),
+    })
 }
 
 /// Converts a crew. What it reported about an earlier destination is left out.
@@ -66,9 +111,9 @@ pub fn crew_message(referral: &Referral, crew: &Crew) -> v1::Crew {
         issue_time: time::timestamp(crew.issued),
         unconfirmed,
         confirm_time: crew.confirmed.filter(|_| !unconfirmed).and_then(time::timestamp),
-        depart_time: crew.departed.and_then(time::timestamp),
+        depart_time: referral.journey().departed().and_then(time::timestamp),
         delayed: crew.delayed && is_same_bed,
-        door_time: crew.at_door.filter(|_| is_same_bed).and_then(time::timestamp),
+        door_time: referral.journey().at_door_since().and_then(time::timestamp),
     }
 }
 

@@ -1,8 +1,8 @@
 //! Conversions for incidents.
 
-use crate::convert::{commitment, need, place, referral, referral_message, request};
+use crate::convert::{commitment, need, place, referral, referral_message, request, service};
 use crate::input::{FieldError, InputError, Problem};
-use crate::validate::{check_range, parse_enum};
+use crate::validate::{check_max_count, check_range, parse_enum};
 use crate::{free_text, names, time, v1};
 use i18n::t;
 use ledger::View;
@@ -11,6 +11,8 @@ use ledger::model::{
     BedArea, Incident, IncidentProfile, JustificationReason, Moment, Need, NeedKind, OfferAnswer,
     Referral, ReferralId, Stage, Triage,
 };
+use ledger::operations::{CasualtyGroup, DeclineCasualties};
+use std::collections::BTreeSet;
 
 /// Parses the description of a new incident.
 ///
@@ -140,6 +142,41 @@ fn parse_group(view: &View, group: &v1::PatientGroup) -> Result<NewPatient, Fiel
     Ok(NewPatient { triage, need: need::storable(view, need), is_deceased: false })
 }
 
+/// Parses a hospital's request to decline casualties.
+///
+/// # Errors
+/// Fails if a field is invalid, names an unknown facility, or lists a referral twice.
+pub fn parse_decline(
+    view: &View,
+    input: &v1::DeclineCasualtiesRequest,
+) -> Result<DeclineCasualties, InputError> {
+    let count: usize = input.groups.iter().map(|group| group.referrals.len()).sum();
+    check_max_count("groups", input.groups.len(), INCIDENT_PATIENTS_MAX.into())?;
+    check_max_count("groups.referrals", count, INCIDENT_PATIENTS_MAX.into())?;
+
+    let mut seen = BTreeSet::new();
+    let mut groups = Vec::new();
+    for (index, group) in input.groups.iter().enumerate() {
+        let field = format!("groups[{index}].referrals");
+        let referrals: Vec<_> = group
+            .referrals
+            .iter()
+            .map(|name| names::referral(&field, name))
+            .collect::<Result<_, _>>()?;
+        if !referrals.iter().all(|id| seen.insert(*id)) {
+            return Err(FieldError::inconsistent(&field, t!("incident-repeated-referral")).into());
+        }
+        groups.push(CasualtyGroup { referrals, kept: group.keep_count });
+    }
+
+    Ok(DeclineCasualties {
+        incident: names::numbered("name", &input.name)?,
+        facility: names::facility(view, "facility", &input.facility)?,
+        groups,
+        suspend: input.suspend,
+    })
+}
+
 /// Converts an incident, counting only the `visible` referrals.
 #[must_use]
 pub fn message(
@@ -199,5 +236,10 @@ pub fn patient_message(view: &View, id: ReferralId, referral: &Referral) -> v1::
         alert: summary.alert,
         identified: !view.is_wristband_patient(referral),
         reopen_deadline_time: summary.reopen_deadline_time,
+        ward_kind: ward
+            .and_then(|id| view.service(id))
+            .map(|it| service::kind_message(it.profile.kind)),
+        journey: summary.journey,
+        etag: summary.etag,
     }
 }

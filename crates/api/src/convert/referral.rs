@@ -154,7 +154,24 @@ pub fn parse_triage_request(
         return Err(FieldError::new("triage", Problem::Missing));
     }
     let referral = names::referral("name", &input.name)?;
-    Ok(TriageReferral { referral, triage, suggested, initial_offering: InitialOffering::default() })
+    let etag = parse_etag(&input.etag)?;
+    Ok(TriageReferral {
+        referral,
+        triage,
+        suggested,
+        initial_offering: InitialOffering::default(),
+        etag,
+    })
+}
+
+/// Parses a request's `etag`, which may be empty.
+///
+/// # Errors
+/// Fails if no referral could have it.
+pub fn parse_etag(text: &str) -> Result<Option<u64>, FieldError> {
+    let malformed =
+        |_| FieldError::new("etag", Problem::MalformedValue(i18n::t!("problem-etag").into()));
+    (!text.is_empty()).then(|| u64::from_str_radix(text, 16).map_err(malformed)).transpose()
 }
 
 /// Parses a facility's answer to an offer.

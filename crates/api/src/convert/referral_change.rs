@@ -131,6 +131,7 @@ fn coordination_change(change: &ReferralEvent) -> v1::ReferralChange {
             CrewChange::Delayed => Kind::CrewDelayed,
             CrewChange::AtDoor => Kind::CrewAtDoor,
             CrewChange::NotAtDoor => Kind::CrewNotAtDoor,
+            CrewChange::NotDeparted => Kind::CrewNotDeparted,
         }),
         _ => v1::ReferralChange::default(),
     }

@@ -104,6 +104,8 @@ pub fn summary_message(view: &View, id: ReferralId, referral: &Referral) -> v1::
         alert: view.referral_alert(id).map_or(0, |alert| alert as i32),
         acknowledgement: acknowledgement::message(view, referral),
         coordination: coordination::message(view, referral),
+        journey: coordination::journey_message(referral),
+        etag: etag(referral),
         treatment: referral.treatment().map(pathway::treatment_message),
         incident: member.map(|it| names::numbered_name(it.incident.id)).unwrap_or_default(),
         wristband: member.map(|it| names::wristband(it.incident.id, it.number)).unwrap_or_default(),
@@ -128,6 +130,12 @@ pub fn summary_message(view: &View, id: ReferralId, referral: &Referral) -> v1::
             .flatten(),
         ..Default::default()
     }
+}
+
+/// Formats a referral's `etag`.
+#[must_use]
+pub fn etag(referral: &Referral) -> String {
+    format!("{:016x}", referral.etag())
 }
 
 fn consent_due(view: &View, referral: &Referral) -> Option<Moment> {

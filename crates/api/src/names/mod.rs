@@ -34,6 +34,9 @@ const COMMITMENT_PATTERN: &str = "bookings/{id} or holds/{id}";
 const REFERRAL_PATTERN: &str = "referrals/{id}";
 const INSTITUTION_PATTERN: &str = "institutions/{code}";
 
+/// The name under which a node reports the start and the end of every suspension to live pages.
+pub const ALL_SUSPENSIONS: &str = "facilities/-/suspensions";
+
 /// Extracts the CLUES from a facility name.
 ///
 /// # Errors

@@ -74,7 +74,7 @@ fn mutating_requests_have_request_id_and_author() {
         // It only previews how a request would be read, and returns no record.
         .filter(|m| m.name() != "AssessNeed")
         .collect();
-    assert_eq!(mutating.len(), 162);
+    assert_eq!(mutating.len(), 163);
     for method in mutating {
         let request = method.input();
         let field = request

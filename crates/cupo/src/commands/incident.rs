@@ -67,6 +67,24 @@ pub enum IncidentCommand {
     },
     #[command(about = localize(t!("incident-help-cancel")))]
     Cancel(IncidentArg),
+    #[command(about = localize(t!("incident-help-decline")))]
+    Decline(DeclineArgs),
+}
+
+#[derive(Clone, Debug, Args)]
+pub struct DeclineArgs {
+    #[command(flatten)]
+    incident: IncidentArg,
+    #[arg(value_parser = values::parse_clues, value_name = "CLUES",
+        help = localize(t!("help-facility-any-clues")))]
+    clues: Clues,
+    #[arg(value_parser = values::parse_referral_id, value_name = "REFERRAL", required = true,
+        help = localize(t!("incident-help-decline-referrals")))]
+    referrals: Vec<u64>,
+    #[arg(long, value_name = "N", help = localize(t!("incident-help-keep")))]
+    keep: u32,
+    #[arg(long, help = localize(t!("incident-help-no-suspend")))]
+    no_suspend: bool,
 }
 
 #[derive(Clone, Debug, Args)]
@@ -194,6 +212,7 @@ pub async fn run(context: &Context, command: IncidentCommand) -> Result<Exit, Co
             let response = request!(context, send, Incidents::undo_identification, request)?;
             return context.print_undone(&request.name, &response);
         }
+        IncidentCommand::Decline(args) => return decline(context, args).await,
         IncidentCommand::List => return list(context).await,
     };
     context.print_all(&incidents::PATIENT, &response.patients, incidents::patient)?;
@@ -219,6 +238,27 @@ async fn open(
         context.print_notice(t!("incident-opened-notice", id = incident.name.id()));
     }
     Ok(response)
+}
+
+async fn decline(context: &Context, args: DeclineArgs) -> Result<Exit, CommandError> {
+    let (author, request_id) = context.author_and_request_id();
+    let referrals = args.referrals.iter().map(|id| Name::Referral(*id).to_string()).collect();
+    let request = v1::DeclineCasualtiesRequest {
+        name: args.incident.name,
+        facility: Name::Facility(args.clues.as_str()).to_string(),
+        groups: vec![v1::CasualtyGroup { referrals, keep_count: args.keep }],
+        suspend: !args.no_suspend,
+        policy_version: None,
+        author,
+        request_id,
+    };
+    let response = request!(context, send, Incidents::decline_casualties, request)?;
+
+    context.print_notice(t!("incident-declined", count = response.declined_count));
+    if response.excess_count > 0 {
+        context.print_notice(t!("incident-already-left", count = response.excess_count));
+    }
+    context.print_changed(&request.name, response.revision)
 }
 
 /// Returns the resource name of a wristband's referral.

@@ -12,8 +12,7 @@ pub(crate) fn study_parties(study: &Study) -> Resource {
         person: Some(study.person),
         author: study.author,
         facilities: study.facilities().collect(),
-        requested_by_patient: false,
-        regulator: None,
+        ..CareParties::default()
     })
 }
 

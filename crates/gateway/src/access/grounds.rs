@@ -77,7 +77,8 @@ pub(super) enum Ground {
     /// The caller is a regulator, and the case starts or ends in their state. It opens the summary,
     /// age and sex, unless the caller made the referral.
     Regulates,
-    /// The caller is the regulator who has taken the case. Details and notes also need a legal
+    /// The caller is the regulator who has taken the case, or a regulator of the state that
+    /// coordinates its incident. Details and notes are only for the first, and also need a legal
     /// basis of the centre's institution, or an emergency that someone else declared.
     HasCase,
     /// The caller acts for that institution, and is an operator or is listed in the policy.
@@ -137,7 +138,10 @@ impl Ground {
             }
             (Self::Regulates, &Resource::Regulation(id)) => viewer.regulates(id),
             (Self::Regulates, &Resource::Case(case)) => viewer.regulates_for_sender(case),
-            (Self::HasCase, Resource::CareParties(care)) => care.regulator == Some(viewer.author),
+            (Self::HasCase, Resource::CareParties(care)) => {
+                care.regulator == Some(viewer.author)
+                    || care.incident.is_some_and(|id| viewer.regulates_incident(id))
+            }
             (Self::Feeder, &Resource::Feed(institution)) => viewer.may_feed(institution),
 
             (Self::PrescriptionBasis, _) if works_there() || viewer.names(person?) => {

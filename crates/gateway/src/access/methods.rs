@@ -374,6 +374,7 @@ pub(super) const ACCESS_TABLE: &[(&str, &[Row])] = &[
         (STAFF_ACTIONS.needing(INCIDENTS), &[
             "CreateIncident", "AddIncidentPatients", "CancelIncident",
         ]),
+        (FACILITY_REPORTS.needing(BED_DECISIONS), &["DeclineCasualties"]),
         (STAFF_ACTIONS.needing(REFERRING), &["IdentifyPatient", "UndoIdentification"]),
         (STAFF_READS.needing(INCIDENTS), &["GetIncident", "ListIncidents"]),
     ]),

@@ -97,7 +97,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         // Only the facility that hosts a visit may record its progress, even if it did not book it.
         visit commitment: Arrive Discharge Fulfil NoShow Dispute ReleaseEnvelope CancelImported;
         visit commitment: SetConsultation;
-        facility facility: CloseDay SetVisitMessages;
+        facility facility: CloseDay SetVisitMessages PutOnCall;
         pending_series series: CancelPendingVisits;
         referral referral: TriageReferral AdvanceReferral ReturnReferral SetPathway ReopenReferral;
         regulated_referral referral: RedirectReferral;
@@ -109,7 +109,7 @@ pub(crate) fn accessed_resources(view: &View, op: &Operation) -> Result<Vec<Reso
         facility facility: Heartbeat PublishEnvelopeKey ReadList AddService Suspend Resume;
         case case: PutSummary;
         facility facility: PutRegistration RegisterOwnPatient PutOfflineDevice SettleOfflineEntry;
-        facility facility: SetEmergencyRate EditFacility AddReferralNote PutOnCall;
+        facility facility: SetEmergencyRate EditFacility AddReferralNote DeclineCasualties;
         consenting_person consent: DisputeConsent;
         calendar owner: PutCalendar;
         booking commitment: RecordCall AnswerLink;

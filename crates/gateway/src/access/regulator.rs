@@ -4,7 +4,8 @@ use super::grounds::LegalBasis;
 use super::viewer::Viewer;
 use ledger::View;
 use ledger::model::{
-    Basis, BasisKind, Case, Facility, FacilityId, PersonId, Purpose, Referral, ReferralId,
+    Basis, BasisKind, Case, Facility, FacilityId, IncidentId, PersonId, Purpose, Referral,
+    ReferralId,
 };
 
 /// Whether a case starts or ends in a state, or one of its centres has it. A case without a sender
@@ -43,6 +44,11 @@ impl<'a> Viewer<'a> {
         let Case::OfReferral { referral: id } = case else { return false };
         let is_own = |it: &Referral| self.view.may_be_same_person(it.author, self.author);
         self.regulates(id) && !self.view.referral(id).is_some_and(is_own)
+    }
+
+    /// Whether the caller's state coordinates an incident.
+    pub(super) fn regulates_incident(&self, id: IncidentId) -> bool {
+        self.facility().is_some_and(|centre| self.view.regulates_incident(self.author, centre, id))
     }
 
     /// Returns the basis on which the regulator who has taken a case reads its patient's details.

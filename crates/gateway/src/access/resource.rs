@@ -2,8 +2,8 @@
 
 use api::convert::referral_message;
 use ledger::model::{
-    Author, Case, Commitment, Consent, FacilityId, Incident, InstitutionCode, NoteKind, PersonId,
-    Referral, ReferralId, Role, StudyId,
+    Author, Case, Commitment, Consent, FacilityId, Incident, IncidentId, InstitutionCode, NoteKind,
+    PersonId, Referral, ReferralId, Role, StudyId,
 };
 use ledger::{Event, View};
 
@@ -165,6 +165,8 @@ pub(crate) struct CareParties {
     pub requested_by_patient: bool,
     /// The regulator who has taken the case, for the calls that are open to them.
     pub regulator: Option<Author>,
+    /// The incident, which its state's regulators coordinate too.
+    pub incident: Option<IncidentId>,
 }
 
 impl CareParties {
@@ -177,7 +179,7 @@ impl CareParties {
             author: record.author,
             facilities: facility.into_iter().chain(record.sender()).collect(),
             requested_by_patient: referral.is_some_and(is_requested_by_patient),
-            regulator: None,
+            ..Self::default()
         }
     }
 
@@ -186,6 +188,7 @@ impl CareParties {
         Self {
             author: Some(incident.coordinator),
             facilities: incident.facility.into_iter().collect(),
+            incident: Some(incident.id),
             ..Self::default()
         }
     }
@@ -202,6 +205,7 @@ impl CareParties {
             facilities: facilities.collect(),
             requested_by_patient: is_requested_by_patient(record),
             regulator: None,
+            incident: record.incident().map(|incident| incident.id),
         }
     }
 
@@ -210,6 +214,7 @@ impl CareParties {
         Self {
             author: Some(record.author),
             facilities: record.managing_facility().into_iter().collect(),
+            incident: record.incident().map(|incident| incident.id),
             ..Self::default()
         }
     }
@@ -225,8 +230,7 @@ impl CareParties {
                 .and_then(|attestation| attestation.facility)
                 .into_iter()
                 .collect(),
-            requested_by_patient: false,
-            regulator: None,
+            ..Self::default()
         }
     }
 
@@ -237,8 +241,7 @@ impl CareParties {
             person: Event::patient_of(events),
             author: events.iter().find_map(|event| event.author),
             facilities: events.iter().filter_map(|event| event.facility).collect(),
-            requested_by_patient: false,
-            regulator: None,
+            ..Self::default()
         }
     }
 

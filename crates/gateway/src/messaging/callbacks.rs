@@ -115,7 +115,8 @@ impl Callbacks {
             let commitment = CommitmentId(number);
             Some(Operation::RecordReceipt(RecordReceipt { commitment, sequence, provider, status }))
         } else if let Some(text) = id.strip_prefix(transfers::ID_PREFIX).and_then(parse_id) {
-            Some(transfers::receipt(text, status))
+            let route = messenger.providers.text_route(provider);
+            Some(transfers::receipt(&gateway.replica.view(), text, status, route))
         } else if status == ReceiptStatus::Delivered {
             if let Some(message) = id.strip_prefix(Pickups::ID_PREFIX).and_then(parse_id) {
                 confirm::<Pickups>(gateway, message).await

@@ -2,9 +2,10 @@
 //!
 //! [`workers::messages`] decides which messages about appointments are due, and `transport` sends
 //! them to the `recipient`. `notices` sends those about medicines (`pickups`) and `results`.
-//! `transfers` texts on-call staff and crews. `callbacks` receives the providers' receipts and the
-//! patients' `replies`.
+//! `transfers` texts on-call staff and crews. `callbacks` receives the providers' receipts, the
+//! patients' `replies` and staff's `acknowledgements`.
 
+pub(crate) mod acknowledgements;
 pub(crate) mod callbacks;
 pub(crate) mod codes;
 pub(crate) mod links;

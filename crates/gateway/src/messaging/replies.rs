@@ -2,9 +2,9 @@
 
 use super::callbacks::commit;
 use super::links::LINK_AUTHOR;
-use super::opt_outs;
 use super::recipient::Recipient;
 use super::transport::send_excluding;
+use super::{acknowledgements, opt_outs};
 use crate::limits::{REPLIES_ANSWERED_MAX, REPLIES_REMEMBERED_MAX, REPLY_PERIOD};
 use crate::state::GatewayState;
 use api::Order as _;
@@ -103,7 +103,7 @@ impl Replies {
         if self.recent().keys.contains(&key) {
             return;
         }
-        let answer = self.apply(&inbound).await;
+        let answer = self.apply(messenger, &inbound).await;
         let may_answer = self.recent().insert(key);
         if may_answer && let Some((language, text)) = answer {
             let message = OutgoingMessage {
@@ -124,7 +124,7 @@ impl Replies {
         }
     }
 
-    async fn apply(&self, inbound: &InboundText) -> Option<Answer> {
+    async fn apply(&self, messenger: &Messenger, inbound: &InboundText) -> Option<Answer> {
         let phone = inbound.from.as_str();
         let gateway = &*self.gateway;
         let view = self.read().await;
@@ -134,6 +134,11 @@ impl Replies {
             .keyword
             .filter(|it| *it == Reply::OptOut || opt_outs::contains(gateway, &view, phone));
         let reply = keyword.or_else(|| Reply::parse(&inbound.text));
+        let acknowledgement = acknowledgements::answer(gateway, messenger, &view, inbound, reply);
+        if let Some(text) = acknowledgement.await {
+            return Some((language, text));
+        }
+
         let text = match reply {
             Some(Reply::Confirm(number) | Reply::Cancel(number)) => {
                 if let Some((visit, language)) = self.find_visit(&view, phone, number) {
@@ -161,8 +166,8 @@ impl Replies {
                     (false, _) => t!(language, "message-reply-opt-out-failed"),
                 }
             }
-            None if opt_outs::contains(gateway, &view, phone) => return None,
-            None => t!(language, "message-reply-help"),
+            _ if opt_outs::contains(gateway, &view, phone) => return None,
+            Some(Reply::Acknowledge(_)) | None => t!(language, "message-reply-help"),
         };
         // A stranger with a foreign number must not be able to run up the bill.
         phone.starts_with("+52").then(|| (language, text.to_owned()))

@@ -5,7 +5,7 @@
 use crate::errors::ApiError;
 use crate::state::GatewayState;
 use identity::{Keys, TransferLink};
-use ledger::model::{Crew, Referral, ReferralId, TextKind, TransferText};
+use ledger::model::{Crew, Journey, Referral, ReferralId, TextKind, TransferText};
 use ledger::{Rejection, View};
 
 /// The page behind an on-call text, and the crew's page.
@@ -15,8 +15,8 @@ pub const CREW_PAGE: &str = "t";
 /// How long an on-call text's link works: one shift.
 const ALERT_LINK_SECONDS: u64 = 12 * 3_600;
 
-/// How long a crew can still read that their transfer was called off.
-const CALLED_OFF_LINK_SECONDS: u64 = 3_600;
+/// How long a crew can still read that their patient was received, or their transfer called off.
+const ENDED_LINK_SECONDS: u64 = 3_600;
 
 pub fn alert_token(keys: &Keys, id: ReferralId, text: u32) -> String {
     let signature = keys.sign_transfer_link(id, TransferLink::Alert(text));
@@ -47,10 +47,11 @@ pub(crate) fn resolve_alert<'a>(
         let id = ReferralId(id.parse().ok()?);
         let number = number.parse().ok()?;
         let referral = view.referral(id)?;
-        let text = referral.texts().iter().find(|text| text.number == number)?;
+        let text = referral.text(number)?;
 
         let is_valid = is_signed(gateway, id, TransferLink::Alert(number), signature)
             && text.topic.kind == TextKind::OnCall
+            && view.is_still_on_call(text)
             && gateway.now(view).seconds_since(text.started) < ALERT_LINK_SECONDS;
         is_valid.then_some((id, referral, text))
     };
@@ -69,10 +70,14 @@ pub(crate) fn resolve_crew<'a>(
         let referral = view.referral(id)?;
         let crew = referral.crew()?;
 
-        let is_just_called_off = crew.called_off
-            && gateway.now(view).seconds_since(referral.since) < CALLED_OFF_LINK_SECONDS;
+        let ended = match referral.journey() {
+            Journey::Received { arrived, .. } => arrived,
+            _ => crew.called_off.then_some(referral.since),
+        };
+        let has_just_ended =
+            ended.is_some_and(|at| gateway.now(view).seconds_since(at) < ENDED_LINK_SECONDS);
         let is_valid = is_signed(gateway, id, TransferLink::Crew(crew.link), signature)
-            && (referral.awaits_bed() || is_just_called_off);
+            && (referral.awaits_bed() || has_just_ended);
         is_valid.then_some((id, referral, crew))
     };
     Ok(verified().ok_or(Rejection::UnknownTransferLink)?)

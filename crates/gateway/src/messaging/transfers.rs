@@ -1,171 +1,157 @@
-//! Sends the texts to on-call staff, regulators and ambulance crews.
-//!
-//! The ledger says which text is due. The leader sends it only after its own `StartText` has been
-//! applied, so a text is never sent twice. If the leader dies in between, the next one marks the
-//! result as unknown, and the alert goes on to the next phone. Quiet hours and patients' opt-outs
-//! do not apply.
+//! Writes the texts to on-call staff, regulators and ambulance crews, and passes them to the SMS
+//! providers. [`workers::transfers`] decides when. Quiet hours and patients' opt-outs do not apply.
 
-use super::callbacks::commit;
 use super::transfer_links::{ALERT_PAGE, CREW_PAGE, alert_token, crew_token};
 use super::transport::send_excluding;
 use crate::state::GatewayState;
 use api::free_text::Decryptor;
-use futures::channel::mpsc::{UnboundedSender, unbounded};
-use futures::{FutureExt, StreamExt};
+use calendar::Zone;
 use i18n::Language;
-use ledger::model::{Medium, ReceiptStatus, ReferralId, TextKind, TextStatus, TransferText};
-use ledger::operations::{RecordTextStatus, StartText};
-use ledger::{Command, Operation, Outcome, View};
+use ledger::model::{
+    Facility, Medium, Provider, ReceiptStatus, Referral, ReferralId, TextKind, TextRoute,
+    TextStatus, TransferText,
+};
+use ledger::{Operation, View};
+use notifications::timing::parse_zone_or_default;
 use notifications::wording::{Patient, TransferNews, Wording};
 use notifications::{Messenger, OutgoingMessage};
-use replica::Instant;
+use std::cmp::Reverse;
 use std::sync::Arc;
-use workers::limits::{MESSAGE_BATCH, MESSAGE_POLL_INTERVAL};
-use workers::messages::report_failure;
+use workers::transfers::{TextTransport, record_status};
 
 /// The start of these messages' IDs.
 pub(super) const ID_PREFIX: &str = "transfer-";
 
-/// How long a text may be without a result. It is well within the minute that a ward has for a red
-/// patient. A later result still counts.
-const RESULT_TIMEOUT_SECONDS: u64 = 15;
-
-/// A text that this node may send, with its message unless that could not be written.
-type Started = (StartText, Option<OutgoingMessage>);
-
-/// Sends the due texts whenever this node is the leader, forever.
-pub(super) async fn run(gateway: &GatewayState, messenger: &Arc<Messenger>) {
-    let (started, to_send) = unbounded();
-    let sending = to_send.for_each_concurrent(None, |text| send(gateway, messenger, text)).boxed();
-    let starting = async {
-        loop {
-            tokio::time::sleep(MESSAGE_POLL_INTERVAL).await;
-            if gateway.replica.runs_workers() {
-                start_due(gateway, messenger, &started).await;
-                time_out(gateway).await;
-            }
-        }
-    };
-    tokio::join!(starting, sending);
+/// This node's keys and SMS providers.
+pub(super) struct Texts<'a> {
+    pub gateway: &'a GatewayState,
+    pub messenger: &'a Arc<Messenger>,
 }
 
-async fn start_due(gateway: &GatewayState, messenger: &Messenger, out: &UnboundedSender<Started>) {
-    let due: Vec<Started> = gateway.replica.with_latest_view(|view| {
-        let now = gateway.now(view);
-        let texts = view.texted_referrals().filter_map(|(referral, record)| {
-            let topic = view.due_text(referral, now)?;
-            let text = StartText { referral, number: record.next_text_number(), topic };
-            let message = compose(gateway, messenger, view, &text);
-            Some((text, message))
-        });
-        texts.take(MESSAGE_BATCH).collect()
-    });
-    if due.is_empty() {
-        return;
-    }
+impl TextTransport for Texts<'_> {
+    type Message = OutgoingMessage;
 
-    let operations = due.iter().map(|(text, _)| Operation::StartText(text.clone()));
-    let commands = operations.map(Command::without_request_id).collect();
-    let deadline = Instant::now() + gateway.settings.deadline_default;
-    match gateway.replica.propose(commands, deadline).await {
-        Ok(results) => {
-            for (text, applied) in due.into_iter().zip(results) {
-                if matches!(applied.outcome, Outcome::Done(_)) {
-                    out.unbounded_send(text).expect("the receiver lives as long as this task");
-                }
-            }
-        }
-        Err(error) => workers::report_proposal(&gateway.replica, super::TASK_NAME, &error),
-    }
-}
-
-/// Marks the texts whose result is overdue.
-async fn time_out(gateway: &GatewayState) {
-    let operations: Vec<_> = gateway.replica.with_latest_view(|view| {
-        let now = gateway.now(view);
-        let is_overdue = |text: &&TransferText| {
-            text.status == TextStatus::Sending
-                && now.seconds_since(text.started) >= RESULT_TIMEOUT_SECONDS
+    fn compose(
+        &self,
+        view: &View,
+        id: ReferralId,
+        text: &TransferText,
+    ) -> Result<OutgoingMessage, String> {
+        let topic = &text.topic;
+        let mut patients = match topic.kind {
+            TextKind::OnCall => view.unacknowledged_patients(id, text),
+            _ => view.texts_of_sms(id, text),
         };
-        let overdue = view.texted_referrals().flat_map(|(id, referral)| {
-            let texts = referral.texts().iter().filter(is_overdue);
-            texts.map(move |text| record(id, text.number, TextStatus::Unknown))
+        // A reply names the newest patient, whose first text also had all the others.
+        patients.sort_by_cached_key(|(id, referral, text)| {
+            Reverse((first_alert(referral, text).sms, *id))
         });
-        overdue.take(MESSAGE_BATCH).collect()
-    });
-    gateway.propose_for_worker(super::TASK_NAME, operations).await;
-}
+        let numbers: Vec<_> = patients.iter().map(|(id, ..)| id.0).collect();
+        let most_urgent = patients.iter().filter_map(|(_, referral, _)| referral.urgency()).min();
+        let (Some((number, others)), Some(triage), Some(referral)) =
+            (numbers.split_first(), most_urgent, view.referral(id))
+        else {
+            return Err("a transfer changed before its text was sent".to_owned());
+        };
 
-/// Writes a text. Returns `None` if this node lacks the key for its link or its number.
-fn compose(
-    gateway: &GatewayState,
-    messenger: &Messenger,
-    view: &View,
-    text: &StartText,
-) -> Option<OutgoingMessage> {
-    let StartText { referral: id, number, ref topic } = *text;
-    let referral = view.referral(id)?;
-    let keys = gateway.settings.identity_keys.get()?;
-    let (to, page) = match (&topic.phone, topic.kind) {
-        (Some(phone), TextKind::Regulator) => {
-            (phone.number.to_string(), format!("desk/regulation?id={}", id.0))
-        }
-        (Some(phone), TextKind::StandDown) => (phone.number.to_string(), String::new()),
-        (Some(phone), _) => {
-            (phone.number.to_string(), format!("{ALERT_PAGE}/{}", alert_token(&keys, id, number)))
-        }
-        (None, _) => {
-            let crew = referral.crew()?;
-            let (_, phone) = gateway.decrypt_text(crew.phone.ciphertext()?)?;
-            (phone, format!("{CREW_PAGE}/{}", crew_token(&keys, id, crew)))
-        }
-    };
-
-    let language = Language::default();
-    let hospital = topic.bed.and_then(|bed| view.facility(view.service(bed.ward)?.facility));
-    let alerted = topic.bed.into_iter().flat_map(|bed| view.alerted_patients(id, referral, bed));
-    let levels: Vec<_> = alerted.filter_map(|(_, patient)| patient.urgency()).collect();
-    let news = TransferNews {
-        kind: topic.kind,
-        number: id.0,
-        triage: levels.iter().copied().chain(referral.urgency()).min()?,
-        patients: levels.len(),
-        hospital: hospital.map(|hospital| &*hospital.profile.name),
-        link: &messenger.page_link(&page, language),
-    };
-    let Wording { text, template } =
-        messenger.writer(language, Medium::Phone, Patient::Reader).transfer(news);
-
-    // A restored cluster may reuse a text's number, so the ID also covers its topic.
-    let id = format!("{ID_PREFIX}{}-{number}-{:08x}", id.0, ledger::record_hash(0, topic) as u32);
-    Some(OutgoingMessage { id, to, kind: OutgoingMessage::TRANSFER, language, text, template })
-}
-
-async fn send(gateway: &GatewayState, messenger: &Arc<Messenger>, (text, message): Started) {
-    let result = match message {
-        Some(message) => send_excluding(messenger, Medium::Phone, message, 0)
-            .await
-            .map_err(|error| error.detail().to_owned()),
-        None => Err("this node lacks the identity key for a transfer's text".to_owned()),
-    };
-    if let Err(detail) = &result {
-        report_failure(&gateway.replica, Medium::Phone, detail);
+        let (to, page) = self
+            .address(id, referral, text)
+            .ok_or("this node lacks the identity key for a transfer's text")?;
+        let hospital = topic.bed.and_then(|bed| view.facility(view.service(bed.ward)?.facility));
+        let is_for_hospital = matches!(topic.kind, TextKind::OnCall | TextKind::StandDown);
+        let language = Language::default();
+        let news = TransferNews {
+            kind: topic.kind,
+            time: zone(view, referral, hospital, is_for_hospital).to_local(text.started).time,
+            number: *number,
+            others,
+            triage,
+            has_bed: topic.bed.is_some(),
+            hospital: hospital
+                .filter(|_| is_for_hospital || others.is_empty())
+                .map(|it| &*it.profile.name),
+            link: &self.messenger.page_link(&page, language),
+        };
+        // A restored cluster may reuse a text's number, so the ID also covers its topic.
+        let id = format!(
+            "{ID_PREFIX}{}-{}-{:08x}",
+            id.0,
+            text.number,
+            ledger::record_hash(0, topic) as u32
+        );
+        let Wording { text, template } =
+            self.messenger.writer(language, Medium::Phone, Patient::Reader).transfer(news);
+        Ok(OutgoingMessage { id, to, kind: OutgoingMessage::TRANSFER, language, text, template })
     }
 
-    let status = if result.is_ok() { TextStatus::Accepted } else { TextStatus::Failed };
-    commit(gateway, Command::without_request_id(record(text.referral, text.number, status))).await;
+    async fn send(
+        &self,
+        message: OutgoingMessage,
+        after: Option<Provider>,
+    ) -> Result<TextRoute, String> {
+        let providers = &self.messenger.providers;
+        let excluded = after.map_or(0, |provider| providers.sms_providers_through(provider));
+
+        match send_excluding(self.messenger, Medium::Phone, message, excluded).await {
+            Ok(provider) => Ok(providers.text_route(provider)),
+            Err(error) => Err(error.detail().to_owned()),
+        }
+    }
+}
+
+impl Texts<'_> {
+    /// Returns a text's phone number and page; `None` if this node lacks the key for either.
+    fn address(
+        &self,
+        id: ReferralId,
+        referral: &Referral,
+        text: &TransferText,
+    ) -> Option<(String, String)> {
+        let keys = self.gateway.settings.identity_keys.get()?;
+        let Some(phone) = text.phone_number() else {
+            let crew = referral.crew()?;
+            let (_, phone) = self.gateway.decrypt_text(crew.phone.ciphertext()?)?;
+            return Some((phone, format!("{CREW_PAGE}/{}", crew_token(&keys, id, crew))));
+        };
+
+        let page = match text.topic.kind {
+            TextKind::Regulator => format!("desk/regulation?id={}", id.0),
+            TextKind::Sender => format!("desk/referral?id={}", id.0),
+            _ => format!("{ALERT_PAGE}/{}", alert_token(&keys, id, text.number)),
+        };
+        Some((phone.to_owned(), page))
+    }
+}
+
+/// Returns the first text that gave a phone the same news as this one.
+pub(super) fn first_alert<'a>(referral: &'a Referral, text: &'a TransferText) -> &'a TransferText {
+    referral.texts().iter().find(|earlier| earlier.topic == text.topic).unwrap_or(text)
+}
+
+/// Returns the time zone of a text's reader. A crew keeps the sender's, so that the times of their
+/// texts stay in order across a redirect.
+fn zone(
+    view: &View,
+    referral: &Referral,
+    hospital: Option<&Facility>,
+    is_for_hospital: bool,
+) -> Zone {
+    let sender = referral.managing_facility().and_then(|id| view.facility(id));
+    let facility = if is_for_hospital { hospital } else { sender.or(hospital) };
+    parse_zone_or_default(facility.map_or("", |facility| &facility.profile.zone))
 }
 
 /// Returns the operation that records a provider's receipt for a referral's text.
-pub(super) fn receipt((referral, number): (u64, u32), status: ReceiptStatus) -> Operation {
+pub(super) fn receipt(
+    view: &View,
+    (referral, number): (u64, u32),
+    status: ReceiptStatus,
+    route: TextRoute,
+) -> Operation {
     let status = match status {
         ReceiptStatus::Accepted => TextStatus::Accepted,
         ReceiptStatus::Delivered => TextStatus::Delivered,
         ReceiptStatus::Undelivered | ReceiptStatus::ProviderFault => TextStatus::Failed,
     };
-    record(ReferralId(referral), number, status)
-}
-
-const fn record(referral: ReferralId, number: u32, status: TextStatus) -> Operation {
-    Operation::RecordTextStatus(RecordTextStatus { referral, number, status })
+    record_status(view, (ReferralId(referral), number), status, Some(route))
 }

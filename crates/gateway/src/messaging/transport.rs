@@ -34,7 +34,8 @@ pub(super) async fn run(gateway: Arc<GatewayState>) {
             let sweeps = &gateway.settings.message_sweeps;
             let pickups = notices::run::<Pickups>(&gateway, messenger, &sweeps.prescription_lines);
             let results = notices::run::<Results>(&gateway, messenger, &sweeps.results);
-            tokio::join!(transfers::run(&gateway, messenger), appointments, pickups, results);
+            let texts = transfers::Texts { gateway: &gateway, messenger };
+            tokio::join!(workers::transfers::run(&node, &texts), appointments, pickups, results);
         };
         tokio::select! {
             () = work => return,

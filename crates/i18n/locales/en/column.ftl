@@ -792,3 +792,5 @@ column-bench-median = median (ms)
 column-bench-p99 = p99 (ms)
 column-bench-failed = failed
 column-bench-ratio = ratio to
+column-referral-journey = Journey
+column-referral-etag = Etag

@@ -50,3 +50,4 @@ help-referral-offer-reply-reopen = Take back the refusal of a routine referral
 help-referral-offers-routine = Only routine referrals: green and blue appointments
 help-referral-offers-answered = The routine referrals that were recently accepted or declined
 help-referral-offer-reply-refuse = Decline the offer, with the reason: no-bed, no-staff…
+help-referral-etag = The etag that `cupo referral show` printed; if the referral has changed since, nothing is applied

@@ -141,3 +141,16 @@ incident-undo-identification-effects = The patient keeps their wristband and the
 incident-help-unidentify = Undo a wrong identification; the patient keeps their bed
 incident-column-warning = warning
 incident-changed-hospital = Destination changed
+incident-repeated-referral = a referral is listed twice
+incident-already-left = { $count ->
+    [one] { $count } patient has already left, and keeps their bed. To divert them, call the incident's coordinator.
+   *[other] { $count } patients have already left, and keep their beds. To divert them, call the incident's coordinator.
+    }
+incident-declined = { $count ->
+    [one] Another bed is being sought for { $count } patient.
+   *[other] Other beds are being sought for { $count } patients.
+    }
+incident-help-decline = Give back the beds of the patients whom a hospital cannot receive
+incident-help-decline-referrals = Their referral numbers, most urgent first
+incident-help-keep = How many of them it can receive
+incident-help-no-suspend = Do not suspend its wards, so the search may choose them again

@@ -27,3 +27,4 @@ problem-export-head = a signed head (the hash of the journal so far) does not ma
 problem-export-end = the end record does not match the preceding content
 # Where in a journal export a problem was found; follows the problem.
 problem-export-where = at byte { $offset }, from revision { $first }
+problem-etag = must be the referral's etag, exactly as it was read

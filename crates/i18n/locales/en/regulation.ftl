@@ -13,15 +13,10 @@ regulation-problem-ward = choose a ward of this same facility
 regulation-problem-origin-result = a call to the origin records only whether it answered
 regulation-problem-colleague = a case can be handed only to a regulator of your own centre
 regulation-problem-revoke = to revoke the link, leave the ambulance and the number empty
-regulation-text-on-call = alert { $number }. Incoming { $triage } patient.
-regulation-text-on-call-incident = alert { $number }. { $count } patients are coming from an incident; the most urgent is { $triage }.
 regulation-text-hospital = Destination: { $hospital }.
 regulation-text-confirm = Confirm: { $link }
-regulation-text-regulator = alert { $number }, { $triage }, has no answer.
 regulation-text-take = Take the case: { $link }
-regulation-text-crew-link = transfer { $number }.
 regulation-text-crew-open = Details and reports: { $link }
-regulation-text-crew-redirect = NEW DESTINATION for transfer { $number }.
 regulation-text-crew-confirm = Confirm: { $link }
 regulation-text-red = red
 regulation-text-orange = orange
@@ -65,13 +60,53 @@ regulation-status-unknown = not known to have been sent
 regulation-unspecified = unspecified
 regulation-centre-enabled = { $clues } regulates the emergencies of its state. Its desk accounts with the job of regulator see every case.
 regulation-centre-disabled = { $clues } is no longer a regulation centre.
-regulation-text-crew-no-bed = transfer { $number } has NO BED.
-regulation-text-crew-called-off = transfer { $number } is CALLED OFF.
 regulation-text-crew-call = Call before you go on: { $link }
-regulation-text-crew-in-doubt = transfer { $number }: the hospital MAY NOT RECEIVE YOU.
-regulation-text-crew-resumed = transfer { $number } GOES AHEAD.
-regulation-text-stand-down = alert { $number }. The patient is NO LONGER coming.
-regulation-text-stand-down-at = alert { $number }. The patient is NO LONGER going to { $hospital }.
 regulation-kind-crew-in-doubt = about a doubtful destination
 regulation-kind-crew-resumed = that the transfer goes ahead
 regulation-kind-stand-down = that the patient is no longer coming
+regulation-text-referrals = { $count ->
+        [one] referral { $numbers }
+       *[other] referrals { $numbers }
+    }
+regulation-text-more-referrals = { $more ->
+        [one] referrals { $numbers } and one more
+       *[other] referrals { $numbers } and { $more } more
+    }
+regulation-text-incoming = { $count ->
+        [one] Incoming { $triage } patient.
+       *[other] { $count } patients are coming; the most urgent is { $triage }.
+    }
+regulation-text-unanswered = { $count ->
+        [one] NO ANSWER from the hospital for a patient who is { $triage }.
+       *[other] NO ANSWER from the hospital for { $count } patients; the most urgent is { $triage }.
+    }
+regulation-text-without-bed = { $count ->
+        [one] NO BED for a patient who is { $triage }.
+       *[other] NO BED for { $count } patients; the most urgent is { $triage }.
+    }
+regulation-text-not-going-to = { $count ->
+        [one] The patient is NO LONGER going to { $hospital }.
+       *[other] These { $count } patients are NO LONGER going to { $hospital }.
+    }
+regulation-text-not-coming = { $count ->
+        [one] The patient is NO LONGER coming.
+       *[other] These { $count } patients are NO LONGER coming.
+    }
+regulation-text-crew-assigned = Transfer assigned.
+regulation-text-crew-new-destination = NEW DESTINATION.
+regulation-text-crew-lost-bed = The patient has NO BED.
+regulation-text-crew-cancelled = The transfer is CALLED OFF.
+regulation-text-crew-doubt = The hospital MAY NOT RECEIVE YOU.
+regulation-text-crew-goes-ahead = The transfer GOES AHEAD.
+regulation-text-reply = Reply YES { $number } or open { $link }
+regulation-text-check = Check: { $link }
+regulation-reply-acknowledged = Thank you. You have acknowledged { $referrals }.
+regulation-reply-pending = You have yet to acknowledge { $referrals }. Reply YES { $number }, or open the link in the latest text.
+regulation-reply-nothing-pending = Nothing was recorded: this phone has no patient to acknowledge. The link in the text shows the present state.
+regulation-reply-failed = Your acknowledgement was not recorded, because something changed. Wait for the new text, or open its link.
+regulation-kind-sender = to the sending facility
+regulation-event-not-departed = the ambulance corrected that: not left yet
+regulation-journey-not-left = not left
+regulation-journey-on-the-way = on the way
+regulation-journey-at-door = at the door
+regulation-journey-received = received

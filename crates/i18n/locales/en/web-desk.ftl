@@ -219,7 +219,6 @@ web-desk-wait-on-arrival = + { $duration } wait on arrival
 web-desk-ordered-by-cost = Ordered by travel, wait and occupancy
 web-desk-map = Map of the listed places, with their distance from this facility
 
-web-desk-chosen-bed-taken = The hospital that you chose no longer had a bed. Check the destination before moving the patient.
 web-desk-bed-kept = No second referral was created: the patient already has this one.
 web-desk-triage-kept = The triage is still { $level }: sending a patient again never lowers it.
 web-desk-lower-triage-to = Lower it to { $level }
@@ -329,3 +328,4 @@ web-desk-outcome-not-applied = The request was not recorded, and never will be. 
 web-desk-outcome-applied = The request that got no response was recorded. Nothing else was booked. Open it, and cancel or close it if the patient went elsewhere.
 web-desk-outcome-unknown = A request for { $patient } got no response, and may have been recorded. Check before you enter it again.
 web-desk-outcome-check = Check whether it was recorded
+web-desk-chosen-unavailable = The hospital that you chose could no longer receive the patient: it had no bed left, or had suspended its intake. Check the destination before moving them.

@@ -130,3 +130,4 @@ web-referral-patient = Referred patient
 web-referral-next-note-visit = The note for the specialist is missing.
 web-referral-return-consent-evidence = Scan it if they have it. Without it, you are the witness, and the consent covers only this booking.
 web-referral-closed-as = The referral was closed: { $reason }.
+web-referral-changed-meanwhile = The referral changed while your page was open, so your change was not applied. Check its destination and triage level before you repeat it.

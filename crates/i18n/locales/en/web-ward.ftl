@@ -148,15 +148,7 @@ web-ward-overflow-assigned = { $count ->
 web-ward-overflow-confirm = Find the others another bed
 web-ward-overflow-bad-count = In each row, enter how many patients you can take, or 0 for none.
 web-ward-overflow-none = None of this hospital's patients is still on site.
-web-ward-overflow-departed = { $count ->
-    [one] { $count } patient has already left, and keeps their bed. To divert them, call the incident's coordinator.
-   *[other] { $count } patients have already left, and keep their beds. To divert them, call the incident's coordinator.
-    }
-web-ward-overflow-done = { $count ->
-    [one] Another bed is being sought for { $count } patient.
-   *[other] Other beds are being sought for { $count } patients.
-    }
-web-ward-overflow-suspend = For one hour, suspend emergency, critical and general beds, also for other transfers
+web-ward-overflow-suspend = If we give any back, suspend emergency, critical and general beds for one hour, also for other transfers
 web-ward-triage = Triage
 web-ward-coming = Coming
 web-ward-first-in = First in

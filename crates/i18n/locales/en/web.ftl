@@ -354,3 +354,5 @@ web-outage-title = No connection to the service
 web-outage-advice = This page has not been updated for { $age }. If it is urgent, use the telephone. Keep it open: it will catch up by itself.
 web-response-incomplete = The service sent an incomplete response (“{ $field }” is missing). Check whether the change was saved before you repeat it, and tell support.
 web-form-field-invalid = The field “{ $field }” is missing or invalid. Go back to the form and check it.
+web-silence-title = This screen has no sound: an emergency’s alarm will not be heard.
+web-silence-advice = Press “Turn sound on”.

@@ -668,3 +668,5 @@ column-bench-median = mediana (ms)
 column-bench-p99 = p99 (ms)
 column-bench-failed = fallidas
 column-bench-ratio = proporción
+column-referral-journey = Traslado
+column-referral-etag = Etiqueta de estado (etag)

@@ -50,3 +50,4 @@ help-referral-offer-reply-reopen = Deshace el rechazo de una referencia ordinari
 help-referral-offers-routine = Solo referencias ordinarias: citas con triage verde o azul
 help-referral-offers-answered = Las referencias ordinarias aceptadas o rechazadas recientemente
 help-referral-offer-reply-refuse = Rechaza la oferta, con el motivo: no-bed, no-staff…
+help-referral-etag = El etag que mostró `cupo referral show`; si la referencia cambió desde entonces, no se aplica nada

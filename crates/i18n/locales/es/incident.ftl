@@ -153,3 +153,16 @@ incident-undo-identification-effects = El paciente conserva su pulsera y su cama
 incident-help-unidentify = Anula una identificación equivocada; el paciente conserva su cama
 incident-column-warning = aviso
 incident-changed-hospital = Cambió de destino
+incident-repeated-referral = una referencia aparece dos veces
+incident-already-left = { $count ->
+    [one] { $count } paciente ya salió y conserva su cama. Para desviarlo, llama a quien coordina el incidente.
+   *[other] { $count } pacientes ya salieron y conservan su cama. Para desviarlos, llama a quien coordina el incidente.
+    }
+incident-declined = { $count ->
+    [one] Se le busca otra cama a { $count } paciente.
+   *[other] Se les busca otra cama a { $count } pacientes.
+    }
+incident-help-decline = Devuelve las camas de los pacientes que un hospital no puede recibir
+incident-help-decline-referrals = Los números de sus referencias, de la más urgente a la menos
+incident-help-keep = A cuántos de ellos sí puede recibir
+incident-help-no-suspend = No suspende sus servicios, así que la búsqueda puede volver a elegirlos

@@ -26,3 +26,4 @@ problem-preferred-ward-needs-emergency = solo se usa en una urgencia que necesit
 problem-export-head = una cabecera firmada (el hash de la bitácora hasta ese punto) no coincide con los lotes anteriores: se alteraron los lotes y sus hashes
 problem-export-end = el registro final no coincide con el contenido anterior
 problem-export-where = en el byte { $offset }, desde la revisión { $first }
+problem-etag = debe ser el etag de la referencia, tal como se leyó

@@ -13,15 +13,10 @@ regulation-problem-ward = elige un servicio con camas de esta misma unidad
 regulation-problem-origin-result = en una llamada al origen solo se anota si contestó
 regulation-problem-colleague = el caso solo se entrega a un regulador de tu mismo centro
 regulation-problem-revoke = para anular el enlace, deja vacíos la ambulancia y el número
-regulation-text-on-call = aviso { $number }. Llega paciente { $triage }.
-regulation-text-on-call-incident = aviso { $number }. Llegan { $count } pacientes de un incidente; el más grave, { $triage }.
 regulation-text-hospital = Destino: { $hospital }.
 regulation-text-confirm = Confirma: { $link }
-regulation-text-regulator = el aviso { $number }, { $triage }, sigue sin respuesta.
 regulation-text-take = Toma el caso: { $link }
-regulation-text-crew-link = traslado { $number }.
 regulation-text-crew-open = Datos y avisos: { $link }
-regulation-text-crew-redirect = CAMBIO DE DESTINO del traslado { $number }.
 regulation-text-crew-confirm = Confirmen: { $link }
 regulation-text-red = rojo
 regulation-text-orange = naranja
@@ -65,13 +60,53 @@ regulation-status-unknown = no se sabe si salió
 regulation-unspecified = sin especificar
 regulation-centre-enabled = { $clues } regula las urgencias de su estado. Sus cuentas de mesa con el puesto de regulador ven todos los casos.
 regulation-centre-disabled = { $clues } ya no es un centro regulador.
-regulation-text-crew-no-bed = el traslado { $number } se quedó SIN CAMA.
-regulation-text-crew-called-off = el traslado { $number } se CANCELA.
 regulation-text-crew-call = Llamen antes de seguir: { $link }
-regulation-text-crew-in-doubt = traslado { $number }: el hospital QUIZÁ NO LOS RECIBA.
-regulation-text-crew-resumed = el traslado { $number } SIGUE EN PIE.
-regulation-text-stand-down = aviso { $number }. El paciente YA NO viene.
-regulation-text-stand-down-at = aviso { $number }. El paciente YA NO va a { $hospital }.
 regulation-kind-crew-in-doubt = de destino en duda
 regulation-kind-crew-resumed = de que el traslado sigue
 regulation-kind-stand-down = de que el paciente ya no va
+regulation-text-referrals = { $count ->
+        [one] referencia { $numbers }
+       *[other] referencias { $numbers }
+    }
+regulation-text-more-referrals = { $more ->
+        [one] referencias { $numbers } y otra
+       *[other] referencias { $numbers } y otras { $more }
+    }
+regulation-text-incoming = { $count ->
+        [one] Llega paciente { $triage }.
+       *[other] Llegan { $count } pacientes; el más grave, { $triage }.
+    }
+regulation-text-unanswered = { $count ->
+        [one] Paciente { $triage } SIN RESPUESTA del hospital.
+       *[other] { $count } pacientes SIN RESPUESTA del hospital; el más grave, { $triage }.
+    }
+regulation-text-without-bed = { $count ->
+        [one] Paciente { $triage } SIN CAMA.
+       *[other] { $count } pacientes SIN CAMA; el más grave, { $triage }.
+    }
+regulation-text-not-going-to = { $count ->
+        [one] El paciente YA NO va a { $hospital }.
+       *[other] Estos { $count } pacientes YA NO van a { $hospital }.
+    }
+regulation-text-not-coming = { $count ->
+        [one] El paciente YA NO viene.
+       *[other] Estos { $count } pacientes YA NO vienen.
+    }
+regulation-text-crew-assigned = Traslado asignado.
+regulation-text-crew-new-destination = CAMBIO DE DESTINO.
+regulation-text-crew-lost-bed = El paciente se quedó SIN CAMA.
+regulation-text-crew-cancelled = El traslado se CANCELA.
+regulation-text-crew-doubt = El hospital QUIZÁ NO LOS RECIBA.
+regulation-text-crew-goes-ahead = El traslado SIGUE EN PIE.
+regulation-text-reply = Responde SI { $number } o abre { $link }
+regulation-text-check = Revisa: { $link }
+regulation-reply-acknowledged = Gracias. Quedó registrado tu enterado: { $referrals }.
+regulation-reply-pending = Falta tu enterado: { $referrals }. Responde SI { $number } o abre el enlace del mensaje más reciente.
+regulation-reply-nothing-pending = No se registró nada: este teléfono no tiene pacientes pendientes de enterado. Consulta el estado en el enlace del mensaje.
+regulation-reply-failed = No se registró tu enterado porque algo cambió. Espera el mensaje nuevo o abre su enlace.
+regulation-kind-sender = a la unidad que envía
+regulation-event-not-departed = la ambulancia corrigió: aún no sale
+regulation-journey-not-left = sin salir
+regulation-journey-on-the-way = en camino
+regulation-journey-at-door = en la puerta
+regulation-journey-received = recibido

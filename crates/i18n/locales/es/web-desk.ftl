@@ -216,7 +216,6 @@ web-desk-wait-on-arrival = + { $duration } de espera al llegar
 web-desk-ordered-by-cost = Ordenados por traslado, espera y ocupación
 web-desk-map = Mapa de los lugares de la lista, con su distancia desde esta unidad
 
-web-desk-chosen-bed-taken = El hospital que elegiste ya no tenía cama. Revisa el destino antes de trasladar al paciente.
 web-desk-bed-kept = No se creó otra referencia: el paciente ya tiene esta.
 web-desk-triage-kept = El triage sigue en { $level }: volver a enviar al paciente no lo baja.
 web-desk-lower-triage-to = Bajarlo a { $level }
@@ -326,3 +325,4 @@ web-desk-outcome-not-applied = La solicitud no quedó registrada y ya no se regi
 web-desk-outcome-applied = La solicitud sin respuesta sí quedó registrada. No se reservó nada más. Ábrela y, si el paciente fue a otra parte, cancélala o ciérrala.
 web-desk-outcome-unknown = Una solicitud para { $patient } no tuvo respuesta y pudo quedar registrada. Consúltala antes de capturarla de nuevo.
 web-desk-outcome-check = Consultar si quedó registrada
+web-desk-chosen-unavailable = El hospital que elegiste ya no podía recibir al paciente: se quedó sin cama o suspendió sus ingresos. Revisa el destino antes de trasladarlo.

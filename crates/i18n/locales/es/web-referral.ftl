@@ -130,3 +130,4 @@ web-referral-patient = Paciente referido
 web-referral-next-note-visit = Falta la nota para el especialista.
 web-referral-return-consent-evidence = Escanéalo si la trae. Sin él, quedas como testigo y el consentimiento vale solo para esta reserva.
 web-referral-closed-as = Se cerró la referencia: { $reason }.
+web-referral-changed-meanwhile = La referencia cambió mientras tenías abierta la página, así que no se aplicó tu cambio. Revisa su destino y su triage antes de repetirlo.

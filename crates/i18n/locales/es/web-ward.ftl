@@ -144,15 +144,7 @@ web-ward-overflow-assigned = { $count ->
 web-ward-overflow-confirm = Buscar otra cama a los demás
 web-ward-overflow-bad-count = Escribe en cada renglón a cuántos pacientes pueden recibir; 0 si a ninguno.
 web-ward-overflow-none = Ningún paciente asignado a este hospital sigue en el sitio.
-web-ward-overflow-departed = { $count ->
-    [one] { $count } paciente ya salió y conserva su cama. Para desviarlo, llama a quien coordina el incidente.
-   *[other] { $count } pacientes ya salieron y conservan su cama. Para desviarlos, llama a quien coordina el incidente.
-    }
-web-ward-overflow-done = { $count ->
-    [one] Se le busca otra cama a { $count } paciente.
-   *[other] Se les busca otra cama a { $count } pacientes.
-    }
-web-ward-overflow-suspend = Suspender una hora urgencias, terapia y hospitalización, también para otros traslados
+web-ward-overflow-suspend = Si no recibimos a todos, suspender una hora urgencias, terapia y hospitalización, también para otros traslados
 web-ward-triage = Triage
 web-ward-coming = Vienen
 web-ward-first-in = Primero en

@@ -339,3 +339,5 @@ web-outage-title = Sin conexión con el servicio
 web-outage-advice = Esta pantalla no se actualiza desde hace { $age }. Si es urgente, llama por teléfono. No la cierres: se pondrá al día sola.
 web-response-incomplete = El servicio dio una respuesta incompleta (falta «{ $field }»). Revisa si el cambio se guardó antes de repetirlo, y avisa a soporte.
 web-form-field-invalid = Falta el dato «{ $field }» o no es válido. Vuelve al formulario y revísalo.
+web-silence-title = Esta pantalla no tiene sonido: la alarma de una urgencia no se va a oír.
+web-silence-advice = Presiona «Activar el sonido».

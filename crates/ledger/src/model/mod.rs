@@ -132,11 +132,11 @@ pub use referrals::acknowledgement::{Acknowledgement, WardReceipt};
 pub use referrals::alert::{BedAlert, DestinationWatch};
 pub use referrals::coordination::{
     BookedBed, CallParty, CallResult, CaseAssignment, CaseCall, Coordination, Crew, CrewChange,
-    TextKind, TextStatus, TextTopic, TransferText,
 };
 pub use referrals::decision::{Decision, Excluded, ExcludedWard, ExcludedWards, RankedCandidate};
 pub use referrals::emergency_queue::{EmergencyQueue, QueueClass, QueueRule};
 pub use referrals::incident::{Incident, IncidentMember, IncidentProfile};
+pub use referrals::journey::Journey;
 pub use referrals::note::{NoteKind, ReferralNote, ReferralNotes};
 pub use referrals::offer::{DeclineReason, Offer, OfferAnswer, OfferKind};
 pub use referrals::pathway::{
@@ -150,6 +150,9 @@ pub use referrals::search_radius::SearchRadius;
 pub use referrals::stage::{CloseReason, ReturnReason, Stage};
 pub use referrals::times::{
     ByTriage, InstitutionTimes, Overcapacity, QUEUE_DELAY_SECONDS, ReferralTimes,
+};
+pub use referrals::transfer_text::{
+    OwedText, TextAudience, TextKind, TextRoute, TextStatus, TextTopic, TransferText,
 };
 pub use schedules::agenda::{Agenda, AgendaShape, DroppedSlots, SlotList};
 pub use schedules::attendance::Attendance;

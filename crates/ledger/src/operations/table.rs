@@ -384,6 +384,8 @@ macro_rules! each_operation {
     809 RevokeCrewLink: STAFF, Regulation;
     /// Record what the crew reports through it.
     810 ReportTransfer: STAFF, Regulation;
+    /// Give back the beds of the casualties whom a hospital cannot receive.
+    811 DeclineCasualties: FACILITIES_AND_OPERATORS, SharedIncidents;
     } };
 }
 

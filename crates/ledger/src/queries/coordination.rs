@@ -2,9 +2,10 @@
 
 use crate::ledger::Ledger;
 use crate::model::{
-    Author, BookedBed, CaseAssignment, Clues, Facility, FacilityId, Moment, Referral, ReferralId,
-    TextTopic,
+    Author, CaseAssignment, Clues, Facility, FacilityId, IncidentId, Moment, OwedText, Referral,
+    ReferralId, TextAudience, TextTopic, TransferText,
 };
+use alloc::vec::Vec;
 
 impl Ledger {
     /// Iterates over the open regulation centres.
@@ -48,10 +49,28 @@ impl Ledger {
         self.state().referrals.texting.iter().filter_map(|id| Some((*id, self.referral(*id)?)))
     }
 
-    /// Returns the next text about a referral, if one is due.
+    /// Returns the texts that cupo owes about a referral, whether or not they are due yet.
     #[must_use]
-    pub fn due_text(&self, id: ReferralId, now: Moment) -> Option<TextTopic> {
-        self.state().due_text(id, now)
+    pub fn owed_texts(&self, id: ReferralId, now: Moment) -> Vec<OwedText> {
+        self.state().owed_texts(id, now)
+    }
+
+    /// Returns with which texts about other patients one can share an SMS; `None` for none.
+    #[must_use]
+    pub fn audience(&self, topic: &TextTopic) -> Option<TextAudience> {
+        self.state().audience(topic)
+    }
+
+    /// Whether the phone that an on-call text went to is still on call at that hospital.
+    #[must_use]
+    pub fn is_still_on_call(&self, text: &TransferText) -> bool {
+        self.state().is_still_on_call(text)
+    }
+
+    /// Whether a login is a regulator of the state that coordinates an incident.
+    #[must_use]
+    pub fn regulates_incident(&self, login: Author, works_at: FacilityId, id: IncidentId) -> bool {
+        self.state().regulates_incident(login, works_at, id)
     }
 
     /// Whether the hospital that has a patient's bed may be unable to receive them.
@@ -60,14 +79,25 @@ impl Ledger {
         self.state().is_destination_in_doubt(id, referral)
     }
 
-    /// Iterates over the unacknowledged patients that an alert about a referral's bed announces.
-    pub fn alerted_patients<'a>(
+    /// Returns a referral's text and those that share its SMS, until their patients arrive.
+    #[must_use]
+    pub fn texts_of_sms<'a>(
         &'a self,
         id: ReferralId,
-        referral: &'a Referral,
-        bed: BookedBed,
-    ) -> impl Iterator<Item = (ReferralId, &'a Referral)> {
-        self.state().alerted_patients(id, referral, bed)
+        text: &'a TransferText,
+    ) -> Vec<(ReferralId, &'a Referral, &'a TransferText)> {
+        self.state().texts_of_sms(id, text)
+    }
+
+    /// Returns the patients that an on-call text announced, and that its phone can still
+    /// acknowledge, each with their text.
+    #[must_use]
+    pub fn unacknowledged_patients<'a>(
+        &'a self,
+        id: ReferralId,
+        text: &'a TransferText,
+    ) -> Vec<(ReferralId, &'a Referral, &'a TransferText)> {
+        self.state().unacknowledged_patients(id, text)
     }
 
     /// Iterates over the facilities whose current CLUES belongs to a state.

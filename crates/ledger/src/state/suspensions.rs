@@ -18,7 +18,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 impl State {
-    pub(super) fn facility_of_ward(&self, ward: ServiceId) -> Option<(FacilityId, &Facility)> {
+    pub(crate) fn facility_of_ward(&self, ward: ServiceId) -> Option<(FacilityId, &Facility)> {
         let id = self.services.get(ward.0.into())?.facility;
         Some((id, self.facilities.get(id.0.into())?))
     }

@@ -82,12 +82,14 @@ impl Channel for Kannel {
             .header("x-kannel-coding", if is_gsm7(&message.text) { "0" } else { "2" })
             .header("x-kannel-dlr-mask", RECEIPT_MASK)
             .header("x-kannel-dlr-url", receipt_url);
-        let request = if message.kind == OutgoingMessage::TRANSFER {
-            request.header("x-kannel-priority", HIGHEST_PRIORITY)
-        } else {
-            request
+        let Some(seconds) = message.valid_seconds() else {
+            return interpret(request.send(message.text.as_str()), check_response);
         };
-        interpret(request.send(message.text.as_str()), check_response)
+
+        let request = request
+            .header("x-kannel-priority", HIGHEST_PRIORITY)
+            .header("x-kannel-validity", seconds.div_ceil(60));
+        interpret(request.send(message.text.as_str()), check_urgent_response)
     }
 
     fn parse_callback(&self, callback: &Callback<'_>) -> Result<Vec<Inbound>, CallbackError> {
@@ -111,6 +113,16 @@ impl Channel for Kannel {
         };
         Ok(vec![Inbound::Receipt { id, status, code }])
     }
+}
+
+/// Kannel queues a message while its carrier is unreachable, which an urgent one cannot wait for.
+fn check_urgent_response(response: &HttpResponse) -> Result<(), DeliveryError> {
+    check_response(response)?;
+    if response.body.starts_with("3: Queued") {
+        let detail = format!("HTTP {} {:.100}", response.status, response.body);
+        return Err(DeliveryError::Deferred { detail, misconfigured: false });
+    }
+    Ok(())
 }
 
 fn check_response(response: &HttpResponse) -> Result<(), DeliveryError> {

@@ -8,7 +8,7 @@ use super::{
 use crate::OutgoingMessage;
 use crate::limits::{OUTAGE_PAUSE, PHONE_REQUESTS_MAX, WEBHOOK_REQUESTS_DEFAULT};
 use api::Order as _;
-use ledger::model::{Medium, Provider, ReceiptStatus, Receipts};
+use ledger::model::{Medium, Provider, ReceiptStatus, Receipts, TextRoute};
 use std::sync::Mutex;
 use std::time::Instant;
 
@@ -152,6 +152,30 @@ impl Providers {
             && age_seconds >= self.receipt_seconds
     }
 
+    /// Iterates over the providers that send an SMS, in order.
+    pub fn sms_providers(&self) -> impl Iterator<Item = Provider> {
+        self.of(Medium::Phone).map(Route::provider).filter(|it| *it != Provider::WhatsApp)
+    }
+
+    /// Describes a provider's place among those that send an SMS.
+    #[must_use]
+    pub fn text_route(&self, provider: Provider) -> TextRoute {
+        TextRoute {
+            provider,
+            sends_receipts: provider as u8 & WITHOUT_RECEIPTS == 0,
+            has_next: self.sms_providers().last() != Some(provider),
+        }
+    }
+
+    /// Returns a bit mask of the SMS providers up to this one, or none if no other follows it.
+    #[must_use]
+    pub fn sms_providers_through(&self, provider: Provider) -> u8 {
+        let all: Vec<_> = self.sms_providers().collect();
+        let count =
+            all.iter().position(|it| *it == provider).map_or(0, |index| (index + 1) % all.len());
+        all[..count].iter().fold(0, |mask, provider| mask | *provider as u8)
+    }
+
     /// Sends a message through the first provider of its medium that accepts it, and returns that
     /// provider. `excluded` is a bit mask of providers to skip.
     ///
@@ -181,9 +205,11 @@ impl Providers {
             };
             match result {
                 Ok(()) => return Ok(route.provider()),
-                // An opt-out binds every provider, but does not cover a code that was requested.
+                // An opt-out binds every provider, but covers neither a code that was requested nor
+                // an emergency.
                 Err(error @ DeliveryError::OptedOut { .. })
-                    if message.kind != OutgoingMessage::CODE =>
+                    if ![OutgoingMessage::CODE, OutgoingMessage::TRANSFER]
+                        .contains(&message.kind) =>
                 {
                     return Err(error);
                 }

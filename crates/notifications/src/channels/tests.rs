@@ -278,11 +278,28 @@ fn twilio_receipt_tells_an_opt_out_from_a_suspended_account() {
 }
 
 #[test]
-fn phone_that_opted_out_with_twilio_gets_only_codes() {
+fn phone_that_opted_out_with_twilio_gets_only_codes_and_transfers() {
     let (first, _) = mock(Provider::Twilio, "400 -", r#"{"code": 21610}"#);
     let (second, _) = mock(Provider::Kannel, "202 -", "0: Accepted for delivery");
     let providers = Providers { routes: vec![first, second], ..Providers::default() };
     let send = |kind| providers.send(Medium::Phone, &message(kind), 0);
     assert!(matches!(send("reminder"), Err(DeliveryError::OptedOut { .. })));
     assert_eq!(send("code"), Ok(Provider::Kannel));
+    assert_eq!(send("transfer"), Ok(Provider::Kannel));
+}
+
+#[test]
+fn transfer_expires_and_does_not_wait_in_kannels_queue() {
+    let (first, queued) = mock(Provider::Kannel, "202 -", "3: Queued for later delivery");
+    let (second, accepted) = mock(Provider::Twilio, "201 -", TWILIO_ACCEPTS);
+    let providers = Providers { routes: vec![first, second], ..Providers::default() };
+    let send = |kind| providers.send(Medium::Phone, &message(kind), 0);
+
+    assert_eq!(send("reminder"), Ok(Provider::Kannel));
+    assert!(!queued.recv().unwrap().0.contains("validity"));
+
+    assert_eq!(send("transfer"), Ok(Provider::Twilio));
+    assert!(queued.recv().unwrap().0.contains("x-kannel-validity: 2"));
+    let form = accepted.recv().unwrap().1;
+    assert_eq!(form_field(form.as_bytes(), "ValidityPeriod").unwrap(), "120");
 }

@@ -71,12 +71,14 @@ impl Channel for Twilio {
     fn submit(&self, message: &OutgoingMessage) -> ProviderResponse {
         let is_service = self.from.starts_with("MG") && self.from.len() == 34;
         let receipt_url = format!("{}?id={}", self.callback_url, message.id);
-        let form = [
+        let validity = message.valid_seconds().map(|seconds| seconds.to_string());
+        let mut form = vec![
             ("To", message.to.as_str()),
             (if is_service { "MessagingServiceSid" } else { "From" }, self.from.as_str()),
             ("Body", message.text.as_str()),
             ("StatusCallback", receipt_url.as_str()),
         ];
+        form.extend(validity.as_deref().map(|seconds| ("ValidityPeriod", seconds)));
         let request = self.endpoint.post().header("authorization", self.authorization.reveal());
         interpret(request.send_form(form), check_response)
     }

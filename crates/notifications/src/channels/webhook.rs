@@ -12,6 +12,7 @@ use i18n::{Texts, t};
 use jsonwebtoken::get_current_timestamp;
 use ledger::model::{Provider, ReceiptStatus};
 use ring::hmac;
+use serde::Serialize;
 use std::time::{Duration, SystemTime};
 use ureq::Body;
 use ureq::http::{HeaderMap, Response, StatusCode};
@@ -101,13 +102,22 @@ impl Webhook {
     }
 }
 
+#[derive(Serialize)]
+struct MessageBody<'a> {
+    #[serde(flatten)]
+    message: &'a OutgoingMessage,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    valid_seconds: Option<u64>,
+}
+
 impl Channel for Webhook {
     fn provider(&self) -> Provider {
         Provider::Webhook
     }
 
     fn submit(&self, message: &OutgoingMessage) -> ProviderResponse {
-        let body = serde_json::to_string(message).expect("a message serialises to JSON");
+        let body = MessageBody { message, valid_seconds: message.valid_seconds() };
+        let body = serde_json::to_string(&body).expect("a message serialises to JSON");
         let sent = self.post(&message.id, &body);
         // The status alone accepts a message, even if the body is cut short.
         let is_accepted = sent.as_ref().is_ok_and(|response| response.status().is_success());

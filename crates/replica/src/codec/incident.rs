@@ -3,8 +3,8 @@
 use super::message::{choice_messages, choices, messages};
 use ledger::model::{Incident, IncidentMember, IncidentProfile};
 use ledger::operations::{
-    AddIncidentPatients, IdentifyPatient, IncidentPatient, IncidentTarget, PatientIdentity,
-    UndoIdentification, UndoReferralDeath,
+    AddIncidentPatients, CasualtyGroup, DeclineCasualties, IdentifyPatient, IncidentPatient,
+    IncidentTarget, PatientIdentity, UndoIdentification, UndoReferralDeath,
 };
 
 messages! {
@@ -16,6 +16,8 @@ messages! {
     }
     AddIncidentPatients { 1 one target, 2 many patients }
     IdentifyPatient { 1 one referral, 2 one identity, 10 maybe register_as, 11 maybe age }
+    DeclineCasualties { 1 one incident, 2 one facility, 3 many groups, 4 one suspend }
+    CasualtyGroup { 1 many referrals, 2 one kept }
     UndoIdentification { 1 one referral }
     UndoReferralDeath { 1 one referral, 2 one mistake }
 }

@@ -27,7 +27,9 @@ messages! {
         1 maybe origin, 2 maybe person, 3 one need, 4 maybe triage, 5 maybe suggested,
         6 maybe known_at, 7 one initial_offering, 20 maybe summary, 21 maybe allow_conflict
     }
-    TriageReferral { 1 one referral, 2 maybe triage, 3 maybe suggested, 4 one initial_offering }
+    TriageReferral {
+        1 one referral, 2 maybe triage, 3 maybe suggested, 4 one initial_offering, 10 maybe etag
+    }
     Offering {
         3 one mode, 4 many candidates, 5 one seconds, 6 one arrival_seconds, 7 one widened,
         8 maybe overcapacity, 9 one decision, 30 maybe rerank_within, 31 maybe deadlines
@@ -36,7 +38,7 @@ messages! {
     MakeOffers { 1 one referral, 2 one round, 3 inline offering }
     AnswerOffer { 1 one referral, 2 one offer, 3 one answer }
     AdvanceReferral { 1 one referral, 2 one progress }
-    RedirectReferral { 1 one referral, 2 one ward, 3 one initial_offering }
+    RedirectReferral { 1 one referral, 2 one ward, 3 one initial_offering, 10 maybe etag }
     SetPathway { 1 one referral, 2 maybe onset, 3 maybe pathway, 4 maybe decline }
     AcknowledgeReferral { 1 one referral, 2 one ward, 3 maybe urgency, 4 one by_telephone }
     Acknowledgement { 1 one requested, 2 one due, 3 one overdue, 4 maybe receipt }

@@ -123,6 +123,7 @@ impl World {
                 triage,
                 suggested: None,
                 initial_offering: InitialOffering::default(),
+                etag: None,
             }),
             Operation::CloseReferral(CloseReferral { referral, exit: EarlyCloseReason::Withdrawn }),
         ];

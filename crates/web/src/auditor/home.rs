@@ -88,6 +88,8 @@ async fn resolve_query(context: &RequestContext<'_>, query: &str) -> Result<Stri
     let normalized = query.trim().to_lowercase();
     if let Ok(id) = values::parse_commitment_id(normalized.trim_start_matches("folio ")) {
         return Ok(crate::components::booking::url(id));
+    } else if let Some(id) = crate::referrals::typed_number(query) {
+        return Ok(crate::referrals::url(id));
     } else if let Ok(clues) = values::parse_clues(query.trim()) {
         return Ok(with("facility", clues).to_url("journal"));
     } else if let Some(author) = events::parse_login(context, query) {

@@ -41,6 +41,16 @@ pub async fn booking_page(context: &RequestContext<'_>) -> PageResult {
     Page::new(&t!(context, "web-auditor-booking-id", id)).layout("worklist").render(context, card)
 }
 
+/// Lists a referral's events.
+pub async fn referral_page(context: &RequestContext<'_>) -> PageResult {
+    let id = context.required_field("id")?;
+    let mut entries = events::referral_history(context, &Name::Referral(id).to_string()).await?;
+    entries.reverse();
+
+    let card = view::event_card(context, &entries, Fields::default(), "").await?;
+    Page::new(&t!(context, "web-desk-referral-id", id)).layout("worklist").render(context, card)
+}
+
 /// Lists the events at the facility in the `facility` field, or those by the author in the `author`
 /// field. If neither field is set, lists the consent withdrawals.
 pub async fn search(context: &RequestContext<'_>) -> PageResult {

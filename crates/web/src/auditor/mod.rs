@@ -18,6 +18,7 @@ routes! {
     POST "" => home::page;
     GET "person" => journal::person;
     GET "booking" => journal::booking_page;
+    GET "referral" => journal::referral_page;
     GET "journal" => journal::search;
     GET "summary" => reports::summary;
     GET "summary.csv" => reports::export_summary;

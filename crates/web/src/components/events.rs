@@ -189,3 +189,16 @@ pub async fn booking_history(
         rpc!(context, Bookings.list_booking_history(ListBookingHistoryRequest { by, page_size }))?;
     Ok(response.histories.into_iter().flat_map(|history| history.events).collect())
 }
+
+/// Fetches a referral's events, oldest first.
+pub async fn referral_history(
+    context: &RequestContext<'_>,
+    name: &str,
+) -> Result<Vec<v1::Event>, PageError> {
+    Ok(rpc_list!(
+        context,
+        Referrals
+            .list_referral_history(ListReferralHistoryRequest { name: name.to_owned() })
+            .events
+    ))
+}

@@ -26,6 +26,7 @@ pub struct Page<'a> {
     layout: &'static str,
     is_wide: bool,
     has_own_heading: bool,
+    is_board: bool,
 }
 
 impl RequestContext<'_> {
@@ -95,6 +96,11 @@ impl<'a> Page<'a> {
         Self { script: Some(name), ..self }
     }
 
+    /// Makes it a board that sounds an alarm. It stays awake, and warns while it cannot sound.
+    pub fn board(self) -> Self {
+        Self { is_board: true, ..self.script("sound.js") }
+    }
+
     /// Renders the page as a handler's result. It stacks the top-level elements of `body`.
     pub fn render(self, context: &RequestContext<'_>, body: impl ToHtml) -> PageResult {
         Ok(self.response(context, &body.to_html()))
@@ -106,6 +112,7 @@ impl<'a> Page<'a> {
         let content = html! {
             (self.top_bar(context, &tabs))
             @if self.stream.is_some() { (outage_banner(context)) }
+            @if self.is_board { (silence_banner(context)) }
             (offline::banner(context))
             (self.main(context, body))
             @if matches!(context.portal, None | Some(Portal::Citizen)) { (footer(context)) }
@@ -268,6 +275,13 @@ fn outage_banner(context: &RequestContext<'_>) -> Html {
         aside id="stale" aria-label=(title) hidden { (ui::connection_banner(title, advice)) }
         noscript { p.n { a href="" { (t!(context, "web-refresh")) } } }
     }
+}
+
+/// Renders the banner that `sound.js` shows while the board cannot sound.
+fn silence_banner(context: &RequestContext<'_>) -> Html {
+    let title = t!(context, "web-silence-title");
+    let banner = Notice::error(title).advice(t!(context, "web-silence-advice"));
+    html! { aside id="silent" aria-label=(title) hidden { (banner) } }
 }
 
 /// Names the parts of the page that could not be read, if there are any.

@@ -228,7 +228,7 @@ pub async fn show(
         (render_coverage(context, &case))
         (earlier_case_links(context, &case))
     };
-    worklists::page_with_sidebar(context, search_page(context), body).await
+    worklists::page_with_sidebar(context, search_page(context, "live"), body).await
 }
 
 struct CaseView<'a> {
@@ -293,16 +293,17 @@ impl CaseView<'_> {
         let results = Results::fetch(context, &request).await?;
         if request.is_emergency_bed() || results.needs_age() {
             let body = view.render_decision(context, &request, &results)?;
-            let page = search_page(context).layout("search decision");
+            let page = search_page(context, "live?of=suspensions").layout("search decision");
             return worklists::page_with_alerts(context, page, "", body).await;
         }
 
         let body = view.render_list(context, &request, &results)?;
         // A pathway's time bars need the sidebar's space.
         if request.rule.is_some() {
-            return worklists::page_with_alerts(context, search_page(context), "", body).await;
+            return worklists::page_with_alerts(context, search_page(context, "live"), "", body)
+                .await;
         }
-        worklists::page_with_sidebar(context, search_page(context), body).await
+        worklists::page_with_sidebar(context, search_page(context, "live"), body).await
     }
 
     fn render_decision(
@@ -375,10 +376,10 @@ impl CaseView<'_> {
     }
 }
 
-fn search_page(context: &RequestContext<'_>) -> Page<'static> {
+fn search_page(context: &RequestContext<'_>, stream: &'static str) -> Page<'static> {
     let page = Page::new(t!(context, "web-desk-new-request")).layout("search").own_heading();
     // The answer to a form has no URL from which to refresh the desk's alerts.
-    if context.is_post() { page } else { page.live("live") }
+    if context.is_post() { page } else { page.live(stream) }
 }
 
 /// Renders the time left for a pathway's treatment, if its start is known.

@@ -125,7 +125,7 @@ fn alternative_card(
     };
 
     // Travel is measured from the start, so after the departure it gives no time of arrival.
-    let has_left = item.stage() >= Stage::Departed;
+    let has_left = item.journey.is_some_and(|it| it.state() != v1::journey::State::NotLeft);
     let start = need.and_then(|need| need.onset_time).or(item.request_time);
     let has_limit = ward.treatment.is_some() && !has_left;
     let elapsed_seconds = has_limit.then(|| onset::elapsed_seconds(context, start));

@@ -114,6 +114,7 @@ async fn stream(context: &RequestContext<'_>) -> PageResult {
             Name::Booking(BookingView::from_id_field(context).await?.commitment.id).to_string()
         }
         "referral" => referral::fetch_referral(context).await?.name,
+        "suspensions" => api::names::ALL_SUSPENSIONS.to_owned(),
         _ => return live::resource_stream(context, worklists),
     };
     live::merged_stream(context, vec![case, worklists])

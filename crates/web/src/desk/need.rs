@@ -36,6 +36,8 @@ pub struct CaseWithNeed {
     pub referral: Option<Box<v1::Referral>>,
     /// The ward whose bed a bed for this need would replace.
     pub replaced_ward: Option<String>,
+    /// The state of the case's referral for a bed.
+    pub etag: Option<String>,
 }
 
 impl CaseWithNeed {
@@ -84,6 +86,7 @@ impl CaseWithNeed {
             replaced_ward: known
                 .awaiting_ward()
                 .filter(|_| matches!(need.kind, Some(v1::need::Kind::Bed(_)))),
+            etag: known.referral.as_ref().map(|referral| referral.etag.clone()),
             need,
             triage: typed.triage,
             is_emergency: api::convert::policy::is_emergency(known.policy.as_ref(), typed.triage),

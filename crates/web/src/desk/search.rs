@@ -4,6 +4,7 @@ use super::{case, patient, referral, worklists};
 use crate::components::booking::{self, BookingView};
 use crate::components::layout;
 use crate::incidents;
+use crate::referrals::{self, assignment};
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
@@ -30,6 +31,10 @@ enum Query {
 
 impl Query {
     fn read(typed: &str) -> Self {
+        if let Some(id) = referrals::typed_number(typed) {
+            return Self::Referral(id);
+        }
+
         let typed = typed.to_lowercase();
         let Some(digit) = typed.find(|letter: char| letter.is_ascii_digit()) else {
             return if typed.is_empty() { Self::Identifier } else { Self::Name };
@@ -38,7 +43,6 @@ impl Query {
         match (word.trim_end_matches([' ', '.', ':', '#']), number.parse()) {
             ("", Ok(id)) => Self::Number(id),
             ("folio" | "booking", Ok(id)) => Self::Booking(id),
-            ("referencia" | "referral" | "ref", Ok(id)) => Self::Referral(id),
             ("" | "pulsera" | "wristband", Err(_)) => {
                 Wristband::parse(number).map_or(Self::Identifier, Self::Wristband)
             }
@@ -68,8 +72,22 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
 }
 
 async fn open_referral(context: &RequestContext<'_>, id: u64) -> PageResult {
-    referral::fetch(context, id).await.map_err(|failure| not_found(context, failure, id))?;
-    layout::redirect(&referral::url(id))
+    match referral::fetch(context, id).await {
+        Ok(_) => layout::redirect(&referral::url(id)),
+        Err(_) if context.is_regulator() && is_on_console(context, id).await? => {
+            layout::redirect(&assignment::case_url(id))
+        }
+        Err(failure) => Err(not_found(context, failure, id)),
+    }
+}
+
+/// Whether a referral is one of the cases of the regulator's state.
+async fn is_on_console(context: &RequestContext<'_>, id: u64) -> Result<bool, PageError> {
+    let cases: Vec<v1::RegulatedCase> = rpc_list!(
+        context,
+        Regulation.list_cases(ListCasesRequest { consistency: linearizable() }).cases
+    );
+    Ok(cases.iter().any(|case| case.referral.as_ref().is_some_and(|it| it.id == id)))
 }
 
 async fn open_wristband(context: &RequestContext<'_>, wristband: Wristband) -> PageResult {

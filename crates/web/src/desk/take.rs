@@ -60,8 +60,16 @@ async fn take_place(context: &RequestContext<'_>) -> PageResult {
             return Box::pin(create_referral(context, &case_need, &place)).await;
         };
         // A redirected referral keeps its number.
-        crate::referrals::redirect(context, item.id, &place).await?;
-        return finish(context, &case_need, &item.name, with("id", item.id), true).await;
+        let query = with("id", item.id);
+        return match crate::referrals::redirect(context, item.id, &place).await {
+            Ok(_) => finish(context, &case_need, &item.name, query, true).await,
+            Err(failure) if failure.reason() == Some(ErrorReason::ReferralMoved) => {
+                let query = query.with("moved", 1).with("chosen", &place);
+                let query = query.with("tier", context.fields.text("tier"));
+                layout::redirect(&query.to_url("referral"))
+            }
+            Err(failure) => Err(failure),
+        };
     }
 
     let all = [&place].into_iter().chain(&form.room).chain(&form.station);
@@ -161,7 +169,8 @@ fn open_referral_page(context: &RequestContext<'_>, failure: PageError) -> PageR
     Ok(error_page::page_with_action(context, &failure, &actions))
 }
 
-/// Returns the case's referral, if it has a bed for the same need and the patient has not arrived.
+/// Returns the case's referral, if the form's page showed it, it has a bed for the same need, and
+/// the patient has not arrived.
 async fn referral_to_move(
     context: &RequestContext<'_>,
     case_need: &CaseWithNeed,
@@ -170,8 +179,14 @@ async fn referral_to_move(
         return Ok(None);
     };
 
+    // A new request would replace the bed that a colleague chose, or their triage level.
+    if context.fields.has("etag") && context.fields.text("etag") != item.etag {
+        return Ok((item.stage() < Stage::Arrived).then_some(item));
+    }
+
     let need = item.need.as_ref().required("need")?;
-    let is_same = item.urgency == case_need.triage
+    let is_same = context.fields.has("etag")
+        && item.urgency == case_need.triage
         && need.kind == case_need.need.kind
         && describes_same_patient(need, &case_need.need)
         && [0, need.pathway].contains(&case_need.need.pathway)

@@ -9,6 +9,7 @@ use crate::components::{booking, datetime, layout};
 use crate::referrals::next_step::Task;
 use crate::referrals::page::{PortalParts, ReferralView};
 use crate::referrals::{assignment, closing, coordination, status};
+use crate::referrals::{seen_etag, seen_fields};
 use crate::regulation;
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
@@ -18,7 +19,7 @@ use crate::request::portal::HOME;
 use crate::ui::{self, Button, Card, Icon, Notice, Tag};
 use api::convert::need::is_outside_age_group;
 use api::names::{Name, NameField};
-use api::v1::{self, BedAlert, ReferralStage as Stage, Triage};
+use api::v1::{self, BedAlert, ErrorReason, ReferralStage as Stage, Triage};
 use i18n::t;
 use input::values::need::ParsedNeed;
 use maud::{Html, html};
@@ -39,6 +40,8 @@ struct Query {
     missed: Flag,
     outdated: Flag,
     kept: Flag,
+    /// Whether the referral changed before the clerk's own change arrived.
+    moved: Flag,
     /// The triage level with which the clerk repeated the referral.
     sent: Option<i32>,
 }
@@ -173,7 +176,8 @@ fn render_alerts(
     let warn = |text: String, url: String| Notice::warning(html! { a href=(url) { (text) } });
 
     html! {
-        @if query.missed.is_set() { (Notice::error(t!(context, "web-desk-chosen-bed-taken"))) }
+        @if query.missed.is_set() { (Notice::error(t!(context, "web-desk-chosen-unavailable"))) }
+        @if query.moved.is_set() { (crate::referrals::changed_notice(context)) }
         @if query.outdated.is_set() { (Notice::error(t!(context, "pathway-choice-outdated"))) }
         @if query.kept.is_set() { (Notice::warning(t!(context, "web-desk-bed-kept"))) }
         (ui::optional(query.sent.and_then(|level| kept_triage_notice(context, item, level))))
@@ -208,7 +212,7 @@ fn kept_triage_notice(
 
     let level = context.cell_text(labels::triage(sent));
     let lower = Button::submit(t!(context, "web-desk-lower-triage-to", level))
-        .post("referral", with("id", item.id).with("triage", sent));
+        .post("referral", seen_fields(item).with("triage", sent));
     let level = context.cell_text(labels::triage(item.triage));
     Some(Notice::warning(t!(context, "web-desk-triage-kept", level)).action(lower))
 }
@@ -336,7 +340,7 @@ fn triage_form(context: &RequestContext<'_>, item: &v1::Referral) -> Html {
         // The policy can make other levels an emergency, which then has an acknowledgement.
         @if item.acknowledgement.is_some() || matches!(item.urgency(), Triage::Red | Triage::Orange)
         { (Notice::warning(t!(context, "web-desk-lower-triage-closes-note"))) }
-        (ui::answer_form("referral", with("id", item.id), "triage", levels))
+        (ui::answer_form("referral", seen_fields(item), "triage", levels))
     }
 }
 
@@ -367,7 +371,8 @@ pub async fn change(context: &RequestContext<'_>) -> PageResult {
     } else if let Some(ward) = ward {
         crate::referrals::redirect(context, id, &ward).await
     } else if let Some(triage) = triage {
-        rpc_write!(context, Referrals.triage_referral(TriageReferralRequest { name, triage }))
+        let etag = seen_etag(context)?;
+        rpc_write!(context, Referrals.triage_referral(TriageReferralRequest { name, triage, etag }))
     } else if let Some((stage, minutes)) = stage.zip(minutes) {
         let travel_seconds = u64::from(minutes) * 60;
         let expected_time = api::time::timestamp(context.now.plus_seconds(travel_seconds));
@@ -383,5 +388,10 @@ pub async fn change(context: &RequestContext<'_>) -> PageResult {
             Referrals.close_referral(CloseReferralRequest { name, reason, death_confirmed })
         )
     };
-    layout::redirect(&referral::url(changed?.id))
+    match changed {
+        Err(failure) if failure.reason() == Some(ErrorReason::ReferralMoved) => {
+            layout::redirect(&with("id", id).with("moved", 1).to_url("referral"))
+        }
+        changed => layout::redirect(&referral::url(changed?.id)),
+    }
 }

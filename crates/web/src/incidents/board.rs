@@ -6,6 +6,7 @@ use super::{add, board_url, departures, patient_url, progress, title};
 use crate::components::layout;
 use crate::components::page::Page;
 use crate::limits::INCIDENT_ROWS_MAX;
+use crate::referrals;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageResult, Required};
 use crate::request::fields::{Fields, with};
@@ -168,7 +169,8 @@ fn render_patients(context: &RequestContext<'_>, query: &Query, board: &Distribu
     let mut patients: Vec<_> = board.patients.iter().collect();
     if let Some(typed) = query.wristband.as_deref().map(str::trim) {
         let wanted = Wristband::parse(typed).map_or_else(|_| typed.to_owned(), |it| it.label);
-        patients.retain(|it| it.wristband.ends_with(&wanted));
+        let named = referrals::typed_number(typed).map_or(wanted.clone(), |id| id.to_string());
+        patients.retain(|it| it.wristband.ends_with(&wanted) || it.referral.id() == named);
     }
     patients
         .order_by_key(|it| (Phase::of(it).max(Phase::InTransit), patient::has_died(it), it.triage));
@@ -210,7 +212,10 @@ fn row(
         a.b id={ "patient-" (referral) } href=(url) { (patient.wristband) }
         (patient::render_level(context, patient))
     };
-    let bed = (!patient::has_died(patient)).then(|| context.need_label(patient.need.as_ref()));
+    let bed = (!patient::has_died(patient)).then(|| match patient.ward_kind {
+        Some(kind) => context.kind_label(Some(kind)),
+        None => context.need_label(patient.need.as_ref()),
+    });
     let row = Item::new(&patient.facility_display_name)
         .lead(lead)
         .meta(&[&ui::optional(bed), &patient::render_tags(context, patient)]);

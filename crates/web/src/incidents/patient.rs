@@ -4,14 +4,15 @@ use super::{LEVELS, board};
 use crate::components::page::Page;
 use crate::components::{datetime, layout, pathway, places};
 use crate::limits::TRAVEL_MINUTES_MAX;
-use crate::referrals::{closing, ward_fit};
+use crate::referrals::{closing, seen_etag, ward_fit};
 use crate::request::calls::{FacilityDirectory, person_reference};
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, Flag};
 use crate::ui::{self, Button, Card, Field, Icon, Item, Notice, Tag};
-use api::names::Name;
+use api::names::{Name, NameField};
 use api::v1::AcknowledgementStatus as Status;
+use api::v1::journey::State;
 use api::v1::{self, CloseReason, IncidentPatient, ReferralStage as Stage};
 use i18n::t;
 use maud::{Html, html};
@@ -51,11 +52,11 @@ pub(super) enum Phase {
 
 impl Phase {
     pub(super) fn of(patient: &IncidentPatient) -> Self {
-        match patient.stage() {
-            Stage::Closed => Self::Closed,
-            Stage::Departed => Self::InTransit,
-            stage if stage < Stage::Departed => Self::OnSite,
-            _ => Self::Received,
+        match patient.journey.map(|journey| journey.state()) {
+            _ if patient.stage() == Stage::Closed => Self::Closed,
+            Some(State::OnTheWay | State::AtDoor) => Self::InTransit,
+            Some(State::Received) => Self::Received,
+            Some(State::NotLeft | State::Unspecified) | None => Self::OnSite,
         }
     }
 }
@@ -78,7 +79,7 @@ pub(super) fn render_stage(
     zone: &str,
 ) -> Html {
     html! { p.right { @match Phase::of(patient) {
-        Phase::OnSite if patient.facility.is_empty() => {
+        Phase::OnSite | Phase::InTransit if patient.facility.is_empty() => {
             (Tag::warning(t!(context, "incident-no-bed")))
         },
         Phase::OnSite => (t!(context, "incident-on-site")),
@@ -127,6 +128,11 @@ fn keys(context: &RequestContext<'_>) -> Fields {
     context.fields.only(&["id", "referral"])
 }
 
+/// Returns the fields of a form that applies only to the patient's state on this page.
+fn seen_keys(context: &RequestContext<'_>, patient: &IncidentPatient) -> Fields {
+    keys(context).with("etag", &patient.etag)
+}
+
 /// Renders the patient. A POST applies one of the page's forms.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
     let form: Form = context.form()?;
@@ -135,6 +141,9 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         match apply(context, &form).await {
             Ok(url) => return layout::redirect(&url),
             Err(failure) if failure.is_retryable() => return Err(failure),
+            Err(failure) if failure.reason() == Some(v1::ErrorReason::ReferralMoved) => {
+                error = Some(t!(context, "web-referral-changed-meanwhile").to_owned());
+            }
             Err(failure) => error = Some(failure.message(context)),
         }
     }
@@ -161,6 +170,7 @@ fn render(
     let destination = Item::new(&hospital.display_name)
         .lead(ui::disc(Icon::Ambulance))
         .meta(&[
+            &ui::optional(patient.ward_kind.map(|kind| context.kind_label(Some(kind)))),
             &places::institution_label(&hospital.institution),
             &ui::telephone(&hospital.telephone),
         ])
@@ -168,7 +178,9 @@ fn render(
         .end(render_stage(context, patient, &incident.time_zone));
     let assignment = Card::default().id("assignment").list([destination]);
     let alternatives = html! {
-        @for row in &board.alternatives { (alternative(context, row, directory.get(&row.service))) }
+        @for row in &board.alternatives {
+            (alternative(context, patient, row, directory.get(&row.service)))
+        }
         @if board.alternatives.is_empty() { li.soft { (t!(context, "web-desk-no-alternative")) } }
     };
 
@@ -196,6 +208,7 @@ fn render(
     let need = html! { p.chips {
         (render_level(context, patient)) (context.need_label(patient.need.as_ref()))
         (pathway::render(context, patient.need.as_ref(), None))
+        span { (t!(context, "web-desk-referral-id", id = patient.referral.id())) }
         (ward_fit::patient_tags(context, patient.need.as_ref()))
     } };
 
@@ -258,12 +271,13 @@ fn render_actions(context: &RequestContext<'_>, patient: &IncidentPatient) -> Ht
             @let call = keys(context).with("called", &awaited.ward).with("urgency", patient.triage);
             (Button::submit(t!(context, "web-desk-telephoned")).icon(Icon::Phone).post(PAGE, call))
         }
-        (ui::form(PAGE, keys(context), levels))
+        (ui::form(PAGE, seen_keys(context, patient), levels))
     }
 }
 
 fn alternative(
     context: &RequestContext<'_>,
+    patient: &IncidentPatient,
     row: &v1::DecisionRow,
     hospital: &v1::Facility,
 ) -> Item {
@@ -283,7 +297,12 @@ fn alternative(
     Item::new(name)
         .meta(&[&ward, &travel, &context.wait_on_arrival(row.wait_seconds), &door])
         .detail(pathway::render_alternative(context, row, hospital))
-        .end(send.post(PAGE, keys(context).with("ward", &row.service).with("tier", tier)))
+        .end(
+            send.post(
+                PAGE,
+                seen_keys(context, patient).with("ward", &row.service).with("tier", tier),
+            ),
+        )
 }
 
 /// Applies the submitted form, and returns the next URL. A departure leads to its row on the board.
@@ -326,12 +345,19 @@ async fn apply(context: &RequestContext<'_>, form: &Form) -> Result<String, Page
         closing::reopen(context, name).await
     } else if let Some(ward) = form.ward.clone() {
         let expected_tier = pathway::expected_tier(context)?;
+        let etag = seen_etag(context)?;
         rpc_write!(
             context,
-            Referrals.redirect_referral(RedirectReferralRequest { name, ward, expected_tier })
+            Referrals.redirect_referral(RedirectReferralRequest {
+                name,
+                ward,
+                expected_tier,
+                etag
+            })
         )
     } else if let Some(triage) = form.triage {
-        rpc_write!(context, Referrals.triage_referral(TriageReferralRequest { name, triage }))
+        let etag = seen_etag(context)?;
+        rpc_write!(context, Referrals.triage_referral(TriageReferralRequest { name, triage, etag }))
     } else if let Some(reason) = form.close {
         rpc_write!(
             context,

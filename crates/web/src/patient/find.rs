@@ -4,6 +4,7 @@ use super::duplicates::queue;
 use super::{PatientPicker, open_case};
 use crate::components::page::Page;
 use crate::components::{card, layout};
+use crate::referrals;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
 use crate::ui::{self, Button, Notice};
@@ -11,14 +12,20 @@ use i18n::t;
 use maud::html;
 
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
+    if let Some(id) = referrals::typed_number(context.fields.text("query")) {
+        return layout::redirect(&referrals::url(id));
+    }
     render(context, &PatientPicker::load(context).await?)
 }
 
-/// Opens the holder of the identifier in `card`, who need not be the facility's patient. Any other
-/// text is searched for.
+/// Opens the holder of the identifier in `card`, who need not be the facility's patient, or the
+/// referral that it names. Any other text is searched for.
 pub async fn open_or_search(context: &RequestContext<'_>) -> PageResult {
     let page = destination(context)?;
     let text = context.fields.text("card").trim();
+    if let Some(id) = referrals::typed_number(text) {
+        return layout::redirect(&referrals::url(id));
+    }
     if !card::resembles_identifier(text) && card::identify(context, text).is_err() {
         return render(context, &PatientPicker::search(context, text).await?);
     }

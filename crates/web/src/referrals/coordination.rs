@@ -31,7 +31,7 @@ pub fn crew(referral: &v1::Referral) -> Option<&v1::Crew> {
 
 /// Returns since when a patient's crew has been at the hospital's door.
 pub fn door_time(referral: &v1::Referral) -> Option<Timestamp> {
-    crew(referral)?.door_time
+    referral.journey.filter(|journey| journey.state() == v1::journey::State::AtDoor)?.door_time
 }
 
 /// Returns who said that they are unable, and what to do about it.
@@ -55,11 +55,11 @@ pub fn is_crew_unconfirmed(referral: &v1::Referral) -> bool {
 
 /// Whether a text is for the crew.
 pub fn is_for_crew(text: &v1::TransferText) -> bool {
-    !matches!(text.kind(), Kind::OnCall | Kind::Regulator | Kind::StandDown)
+    !matches!(text.kind(), Kind::OnCall | Kind::Regulator | Kind::Sender | Kind::StandDown)
 }
 
-/// Whether a ward has yet to acknowledge a patient, and cupo has sent no on-call text. An
-/// incident's text is recorded with only one of its patients.
+/// Whether a ward has yet to acknowledge a patient, and cupo has sent no on-call text. At level 12,
+/// an incident's text is recorded with only one of its patients.
 pub fn lacks_on_call_text(referral: &v1::Referral) -> bool {
     let mut texts = referral.coordination.iter().flat_map(|it| &it.texts);
     awaited(referral).is_some()
@@ -132,6 +132,18 @@ pub fn text_summary(context: &RequestContext<'_>, text: &v1::TransferText) -> St
 
 fn has_failed(text: &v1::TransferText) -> bool {
     matches!(text.status(), Status::Failed | Status::Unknown)
+}
+
+/// Describes the texts about a transfer, oldest first. One from before a change names its hospital.
+pub fn describe_texts(
+    context: &RequestContext<'_>,
+    log: &v1::Coordination,
+    zone: &str,
+) -> Vec<Html> {
+    let earlier = log.earlier_texts.iter().map(|text| {
+        html! { span.soft { (describe_text(context, text, zone)) (ui::meta(&[&text.hospital])) } }
+    });
+    earlier.chain(log.texts.iter().map(|text| describe_text(context, text, zone))).collect()
 }
 
 pub fn describe_text(context: &RequestContext<'_>, text: &v1::TransferText, zone: &str) -> Html {
@@ -214,7 +226,7 @@ pub fn card(context: &RequestContext<'_>, view: &ReferralView) -> Option<Card> {
     let crew = crew(item)
         .map(|crew| Item::new(crew_name(context, crew)).status(crew_status(context, crew, zone)));
     let log = item.coordination.iter().flat_map(|it| {
-        let texts = it.texts.iter().map(|text| describe_text(context, text, zone));
+        let texts = describe_texts(context, it, zone).into_iter();
         texts.chain(it.calls.iter().map(|call| describe_call(context, call, zone)))
     });
 

@@ -145,17 +145,17 @@ impl History {
     }
 
     async fn read(context: &RequestContext<'_>, name: &str) -> Result<Self, PageError> {
-        let mut all: Vec<v1::Event> = rpc_list!(
-            context,
-            Referrals
-                .list_referral_history(ListReferralHistoryRequest { name: name.to_owned() })
-                .events
-        );
+        let mut all = events::referral_history(context, name).await?;
         let searching = [Kind::Decided, Kind::Offered, Kind::OfferEnded];
         all.retain(|event| change_of(event).is_some_and(|it| !searching.contains(&it.kind())));
         all.retain(|event| {
             let text = change_of(event).and_then(|it| it.text.as_ref());
             text.is_none_or(|it| it.status() != v1::transfer_text::Status::Sending)
+        });
+        // The attempts at a text during an outage would crowd out everything else.
+        all.dedup_by(|one, other| {
+            let text = |event: &v1::Event| change_of(event)?.text.clone();
+            text(one).is_some() && text(one) == text(other)
         });
         let authors: Vec<_> = all.iter().map(|event| event.author).collect();
         let staff = events::fetch_names(context, authors).await;
@@ -172,6 +172,10 @@ impl History {
             CloseReason::Discharged | CloseReason::Unreturned => Stage::ReturnOwed,
             _ => return html! {},
         };
+        let departure = item.journey.and_then(|journey| journey.depart_time);
+        // A patient who has left and got another bed since is still on the way.
+        let is_rerouted = departure.is_some() && reached >= Stage::Accepted;
+        let reached = if is_rerouted { reached.max(Stage::Departed) } else { reached };
         let mut steps = vec![
             (Stage::Requested, t!("web-desk-step-requested")),
             (Stage::Accepted, t!("web-desk-step-booked")),
@@ -189,7 +193,9 @@ impl History {
         let current = steps.iter().filter(|(stage, _)| *stage <= reached).count();
         let clock = |time| context.format_short_time(time, &item.time_zone);
         let to_step = |(index, (stage, label)): (usize, (Stage, Message))| {
-            let note = if stage <= reached {
+            let note = if let (Stage::Departed, Some(time)) = (stage, departure) {
+                Some(clock(time))
+            } else if stage <= reached {
                 stage_start(&self.events, stage).and_then(time_of).map(clock)
             } else if let (Stage::Arrived, Some(time)) = (stage, item.announced_time) {
                 Some(t!(context, "web-referral-step-expected", time = clock(time)))

@@ -23,8 +23,10 @@ use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
 use crate::request::fields::{Fields, with};
 use crate::request::portal::Portal;
+use crate::ui::Notice;
 use api::names::Name;
 use api::v1;
+use i18n::t;
 
 routes! {
     GET "referrals" => worklist::page;
@@ -53,6 +55,14 @@ pub fn url(id: impl std::fmt::Display) -> String {
     with("id", id).to_url("referral")
 }
 
+/// Returns the number in a search such as `Referencia 184`.
+pub fn typed_number(typed: &str) -> Option<u64> {
+    let (word, number) = typed.trim().split_at(typed.trim().find(|it: char| it.is_ascii_digit())?);
+    let word = word.trim_end_matches([' ', '.', ':', '#']).to_lowercase();
+    let words = ["referencia", "referral", "ref", "traslado", "transfer"];
+    number.parse().ok().filter(|_| words.contains(&word.as_str()))
+}
+
 /// Fetches the referral in the `id` field.
 pub async fn fetch_referral(context: &RequestContext<'_>) -> Result<v1::Referral, PageError> {
     fetch(context, context.required_field("id")?).await
@@ -66,9 +76,24 @@ pub async fn fetch(context: &RequestContext<'_>, id: u64) -> Result<v1::Referral
     response.referral.required("referral")
 }
 
-/// Returns the fields of a form that calls [`redirect`], unless the patient's bed changes first.
+/// Returns the fields of a form that calls [`redirect`], unless the referral changes first.
 pub fn redirect_fields(referral: &v1::Referral, ward: &str) -> Fields {
-    with("id", referral.id).with("ward", ward).with("seen", format!(":{}", referral.commitment))
+    seen_fields(referral).with("ward", ward)
+}
+
+/// Returns the fields that name a referral in the state that the page shows.
+pub fn seen_fields(referral: &v1::Referral) -> Fields {
+    with("id", referral.id).with("etag", &referral.etag)
+}
+
+/// Returns the state of the referral that the submitted form showed.
+pub fn seen_etag(context: &RequestContext<'_>) -> Result<String, PageError> {
+    context.required_field("etag")
+}
+
+/// Says that a form was not applied, because the referral had changed.
+pub fn changed_notice(context: &RequestContext<'_>) -> Notice {
+    Notice::error(t!(context, "web-referral-changed-meanwhile"))
 }
 
 /// Books `ward` for a referral, in place of its current bed.
@@ -81,8 +106,7 @@ pub async fn redirect(
     let ward = ward.to_owned();
     let expected_tier = pathway::expected_tier(context)?;
     let overcapacity = context.fields.has("overcapacity");
-    // The form's `seen` field has a prefix, because an empty field is an absent one.
-    let expected_commitment = context.fields.text("seen").strip_prefix(':').map(str::to_owned);
+    let etag = seen_etag(context)?;
     rpc_write!(
         context,
         Referrals.redirect_referral(RedirectReferralRequest {
@@ -90,7 +114,7 @@ pub async fn redirect(
             ward,
             expected_tier,
             overcapacity,
-            expected_commitment
+            etag
         })
     )
 }
@@ -105,8 +129,11 @@ async fn raise_triage(context: &RequestContext<'_>) -> PageResult {
     let notes = notes::fetch(context, &name).await?.notes;
     let note = notes::latest(&notes, v1::NoteKind::Transfer);
     let findings = note.and_then(|note| note.content.as_ref()?.findings.clone());
-    let changed =
-        rpc_write!(context, Referrals.triage_referral(TriageReferralRequest { name, findings }))?;
+    let etag = seen_etag(context)?;
+    let changed = rpc_write!(
+        context,
+        Referrals.triage_referral(TriageReferralRequest { name, findings, etag })
+    )?;
     layout::redirect(&url(changed.id))
 }
 

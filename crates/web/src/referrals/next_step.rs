@@ -79,7 +79,7 @@ pub(super) fn raise_button(
     let may_triage = item.stage() < Stage::Arrived && item.origin == context.caller.facility;
     let button = Button::submit(t!(context, "web-referral-raise")).icon(Icon::Warning);
     (may_triage && suggestion.triage < item.urgency)
-        .then(|| button.main_if(is_main).post("referral-triage", with("id", item.id)))
+        .then(|| button.main_if(is_main).post("referral-triage", super::seen_fields(item)))
 }
 
 /// Says that the transfer note is missing, if the user's facility owes it.

@@ -144,7 +144,7 @@ fn facts(context: &RequestContext<'_>, case: &Case) -> Facts {
     let hour = |time| datetime::format_hour(time, &referral.time_zone);
     let facts = Facts::default()
         .with(t!(context, "web-regulation-column-triage"), ui::triage(context, referral.urgency))
-        .with(t!(context, "web-regulation-number"), referral.id)
+        .with(t!(context, "web-regulation-referral"), referral.id)
         .with_some(t!(context, "web-regulation-arrives"), referral.announced_time.map(hour));
 
     match referral.need.as_ref().filter(|need| need.pathway != 0) {
@@ -207,6 +207,7 @@ fn contacts(context: &RequestContext<'_>, case: &Case, crew_number: Option<&str>
     };
     let log = referral.coordination.as_ref();
     let zone = &referral.time_zone;
+    let texts = log.map(|log| coordination::describe_texts(context, log, zone));
 
     html! {
         @if let Some(it) = &case.details.destination {
@@ -225,8 +226,8 @@ fn contacts(context: &RequestContext<'_>, case: &Case, crew_number: Option<&str>
             (entry(t!(context, "web-regulation-last-call"), html! {},
                 &coordination::describe_call(context, call, zone)))
         }
-        @if let Some(texts) = log.map(|it| &it.texts).filter(|it| !it.is_empty()) {
-            li { @for text in texts { p { (coordination::describe_text(context, text, zone)) } } }
+        @if let Some(texts) = texts.filter(|texts| !texts.is_empty()) {
+            li { @for text in texts { p { (text) } } }
         }
     }
 }

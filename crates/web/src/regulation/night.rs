@@ -107,7 +107,7 @@ impl Night {
         }
 
         let body = html! { (body) div.sr id="sounds" data-live { (self.sounds(context)) } };
-        page.actions(actions).script("sound.js").render(context, body)
+        page.actions(actions).board().render(context, body)
     }
 
     /// Renders the keys from which `sound.js` detects a case that has become overdue, or was handed

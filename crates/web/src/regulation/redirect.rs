@@ -15,7 +15,7 @@ use maud::html;
 
 /// Lists the wards that could take the patient now.
 pub async fn page(context: &RequestContext<'_>) -> PageResult {
-    render(context, None).await
+    render_or_show_case(context, None).await
 }
 
 /// Books the chosen ward in place of the current one.
@@ -26,7 +26,20 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
     match referrals::redirect(context, id, &ward).await {
         Ok(_) => layout::redirect(&case_url(id)),
         Err(error) if error.is_retryable() => Err(error),
-        Err(error) => render(context, Some(&error)).await,
+        Err(error) => render_or_show_case(context, Some(&error)).await,
+    }
+}
+
+/// If a colleague has taken the case over, opens it on the console, which names them.
+async fn render_or_show_case(
+    context: &RequestContext<'_>,
+    failure: Option<&PageError>,
+) -> PageResult {
+    match Box::pin(render(context, failure)).await {
+        Err(error) if error.reason() == Some(v1::ErrorReason::NotYours) => {
+            layout::redirect(&case_url(context.required_field("id")?))
+        }
+        page => page,
     }
 }
 
@@ -43,7 +56,12 @@ async fn render(context: &RequestContext<'_>, failure: Option<&PageError>) -> Pa
     let mut card = Card::new(title).aside(again.quiet());
     if view.is_due() {
         let name = &view.directory.get(view.receiver()).display_name;
-        card = card.body(html! { p { (t!(context, "web-regulation-redirect-effect", name)) } });
+        let is_at_door =
+            view.item.journey.is_some_and(|it| it.state() == v1::journey::State::AtDoor);
+        card = card.body(html! {
+            @if is_at_door { (Notice::error(t!(context, "web-regulation-redirect-at-door", name))) }
+            p { (t!(context, "web-regulation-redirect-effect", name)) }
+        });
     }
     card = card.list(rows.collect::<Result<Vec<_>, _>>()?);
     if found.destinations.is_empty() {
@@ -57,7 +75,7 @@ async fn render(context: &RequestContext<'_>, failure: Option<&PageError>) -> Pa
 
     let body = html! {
         @if failure.and_then(PageError::reason) == Some(v1::ErrorReason::ReferralMoved) {
-            (Notice::error(t!(context, "web-regulation-moved")))
+            (referrals::changed_notice(context))
         } @else if let Some(error) = failure {
             (Notice::error(error.message(context)))
         }

@@ -82,6 +82,7 @@ async fn show(context: &RequestContext<'_>, token: &str, path: &str) -> PageResu
         }
         State::Arrived => Some(Notice::success(t!(context, "web-transfer-alert-arrived"))),
         State::NotComing => Some(Notice::warning(t!(context, "web-transfer-alert-not-coming"))),
+        State::Replaced => Some(Notice::warning(t!(context, "web-transfer-alert-replaced"))),
         State::NotEmergency => {
             Some(Notice::success(t!(context, "web-transfer-alert-not-emergency")))
         }
@@ -90,7 +91,7 @@ async fn show(context: &RequestContext<'_>, token: &str, path: &str) -> PageResu
     let origin = alert.origin.as_ref();
     let call =
         origin.and_then(|it| Button::call_named(origin_label(context, &alert), &it.telephone));
-    let title = t!(context, "web-transfer-alert-title", id = alert.referral_id);
+    let title = t!(context, "web-desk-referral-id", id = alert.referral_id);
 
     let body = html! { div.column.pad id="alert" data-live {
         h1 { (title) }
@@ -98,7 +99,9 @@ async fn show(context: &RequestContext<'_>, token: &str, path: &str) -> PageResu
         @if alert.at_door && alert.state() != State::Arrived {
             (Notice::warning(t!(context, "web-transfer-ambulance-at-door")))
         }
-        @if alert.state() != State::NotComing { (details(context, &alert)?) }
+        @if !matches!(alert.state(), State::NotComing | State::Replaced) {
+            (details(context, &alert)?)
+        }
         @if alert.state() == State::Pending {
             (Button::submit(t!(context, "web-transfer-acknowledge")).icon(Icon::Ok).main().giant()
                 .post(path, fields))
@@ -113,7 +116,9 @@ async fn show(context: &RequestContext<'_>, token: &str, path: &str) -> PageResu
 fn details(context: &RequestContext<'_>, alert: &v1::GetAlertResponse) -> Result<Html, PageError> {
     let facility = alert.facility.as_ref().required("facility")?;
     let arrival = alert.announced_time.map(|it| context.format_short_time(it, &facility.time_zone));
+    let numbers: Vec<_> = alert.referral_ids.iter().map(u64::to_string).collect();
     let facts = Facts::default()
+        .with_some(t!(context, "web-referral-all"), (numbers.len() > 1).then(|| numbers.join(", ")))
         .with(t!(context, "web-regulation-hospital"), &facility.display_name)
         .with(t!(context, "web-transfer-ward"), context.kind_label(alert.ward_kind))
         .with_some(t!(context, "web-regulation-arrives"), arrival)

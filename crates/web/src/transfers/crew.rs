@@ -10,6 +10,7 @@ use crate::request::fields::{Fields, Flag, with};
 use crate::request::portal::ROOT;
 use crate::ui::{self, Button, Card, Facts, Icon, Notice, Tag};
 use api::names::Name;
+use api::v1::journey::State;
 use api::v1::report_transfer_request::Step;
 use api::v1::{self, ErrorReason, GetTransferResponse as Transfer};
 use i18n::t;
@@ -90,6 +91,7 @@ async fn show(context: &RequestContext<'_>, token: &str) -> PageResult {
 
     let screen = Screen { context, transfer: &transfer, path: path(token) };
     let content = match &transfer.destination {
+        _ if screen.state() == State::Received => screen.received(),
         _ if transfer.called_off => screen.stop(
             t!(context, "web-transfer-called-off"),
             t!(context, "web-transfer-called-off-advice"),
@@ -102,7 +104,7 @@ async fn show(context: &RequestContext<'_>, token: &str) -> PageResult {
         },
     };
 
-    let title = t!(context, "web-transfer-title", id = transfer.referral_id);
+    let title = t!(context, "web-desk-referral-id", id = transfer.referral_id);
     let stream = with("live", 1).to_url(&screen.path);
     let page = Page::new(&title).layout("crew").own_heading().live(&stream).script("sound.js");
     page.render(context, html! { div id="transfer" data-live { (content) } })
@@ -119,9 +121,23 @@ impl Screen<'_> {
         with("step", step as i32).with("booking", &self.transfer.booking)
     }
 
+    fn state(&self) -> State {
+        self.transfer.journey.map_or(State::Unspecified, |journey| journey.state())
+    }
+
+    fn received(&self) -> Html {
+        let context = self.context;
+        html! { div.column.pad {
+            h1 { (t!(context, "web-desk-referral-id", id = self.transfer.referral_id)) }
+            (Notice::success(t!(context, "web-transfer-received"))
+                .advice(t!(context, "web-transfer-received-advice")))
+            (self.calls(false))
+        } }
+    }
+
     /// Renders the page of a crew that has nowhere to go.
     fn stop(&self, title: &str, advice: &str) -> Html {
-        let number = t!(self.context, "web-transfer-title", id = self.transfer.referral_id);
+        let number = t!(self.context, "web-desk-referral-id", id = self.transfer.referral_id);
         html! { div.column.dark data-alarm {
             div.takeover role="alert" {
                 h1.row { (Icon::Warning) (title) } p { b { (advice) } (number) }
@@ -135,10 +151,10 @@ impl Screen<'_> {
         let context = self.context;
         let id = self.transfer.referral_id;
         let (title, caption, confirm) = if self.transfer.resumed {
-            let caption = t!(context, "web-transfer-title", id);
+            let caption = t!(context, "web-desk-referral-id", id);
             (t!("web-transfer-resumed"), caption, t!("web-transfer-confirm-resumed"))
         } else {
-            let caption = t!(context, "web-transfer-new-destination", id);
+            let caption = t!(context, "web-transfer-new-destination-of", id);
             (t!("web-transfer-redirected"), caption, t!("web-transfer-confirm"))
         };
         let confirm = Button::submit(context.translate(confirm)).icon(Icon::Ok);
@@ -197,7 +213,7 @@ impl Screen<'_> {
                 }
                 h1.right {
                     (coordination::crew_name(context, crew)) " "
-                    small { (t!(context, "web-transfer-title", id = transfer.referral_id)) }
+                    small { (t!(context, "web-desk-referral-id", id = transfer.referral_id)) }
                 }
             }
             (ui::steps(&steps, current))
@@ -275,6 +291,8 @@ impl Screen<'_> {
             @if transfer.announced_time.is_none() { (self.arrival_question(Step::Departed)) }
             (post(arrived.icon(Icon::Pin).main().giant(), Step::AtDoor))
             (delayed)
+            @let undo = Button::submit(t!(context, "web-transfer-not-departed"));
+            (post(undo.icon(Icon::Undo).quiet(), Step::NotDeparted))
         } @else {
             @if let Some(seconds) = transfer.travel_seconds {
                 @let minutes = seconds.div_ceil(60).max(1);

@@ -67,7 +67,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
         .layout("ward")
         .actions(totals)
         .live("live")
-        .script("sound.js")
+        .board()
         .render(context, body)
 }
 

@@ -116,7 +116,7 @@ pub async fn admitted_page(context: &RequestContext<'_>) -> PageResult {
         div id="endings" data-live { (endings) }
     };
     let page = Page::new(&cases.facility.display_name).wide().live("live");
-    page.script("sound.js").actions(live::sound_button(context)).render(context, body)
+    page.board().actions(live::sound_button(context)).render(context, body)
 }
 
 /// Returns the row that identifies a booking's patient by name.

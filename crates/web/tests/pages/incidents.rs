@@ -87,7 +87,9 @@ fn hospital_gives_back_the_patients_that_it_cannot_take() {
 
     let mut ward = world.staff(Role::Facility, NEIGHBOUR);
     ward.click("No podemos recibir a todos").fill("keep-0", "1");
-    desk.click(&format!("Registrar salida {id}-00{}", sent[1].parse::<u32>().unwrap() + 1));
+    for referral in &sent[..2] {
+        desk.click(&format!("Registrar salida {id}-00{}", referral.parse::<u32>().unwrap() + 1));
+    }
     ward.click("Buscar otra cama a los demás").shows("1 paciente ya salió y conserva su cama");
     assert_eq!(sent_to_neighbour(&world, &id), sent[..2]);
     ward.shows("Vienen 2 pacientes").shows("sin cupo");
@@ -96,6 +98,18 @@ fn hospital_gives_back_the_patients_that_it_cannot_take() {
     desk.open("").reload_until("Revisar el destino");
     desk.fill("red", "9").fill("bed", "cama").click_in("add", "Agregar y asignar");
     assert_eq!(sent_to_neighbour(&world, &id), sent[..2]);
+}
+
+#[test]
+fn regulator_sees_and_works_an_incident_of_their_state() {
+    let world = World::start();
+    let id = open_incident(&mut world.staff(Role::Desk, OWN), &[("yellow", "2")]);
+
+    let mut sara = world.regulator(71, "Dra. Sara Ejemplo");
+    sara.open(&format!("incident?id={id}")).shows(&format!("{id}-001"));
+    sara.fill("red", "1").fill("bed", "cama").click_in("add", "Agregar y asignar");
+    sara.shows(&format!("{id}-003")).click(&format!("Registrar salida {id}-001"));
+    assert_eq!(world.referral("0")["stage"], "REFERRAL_STAGE_DEPARTED");
 }
 
 #[test]

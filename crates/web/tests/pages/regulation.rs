@@ -1,5 +1,6 @@
 //! The regulator's console, on-call phones and the crew's link.
 
+use crate::desk::send_emergency;
 use crate::support::{FOREIGN, NEIGHBOUR, OWN, User, WARD, World};
 use ledger::model::Role;
 use serde_json::json;
@@ -78,6 +79,8 @@ fn regulator_records_a_call_and_redirects_and_the_crew_confirms() {
     let mut desk = world.staff(Role::Desk, OWN);
     let mut crew = open_crew_page(&world, &mut desk, &id);
     crew.shows("Hospital Vecino").shows("Ambulancia <07>").hides("Mario").hides("Infarto");
+    crew.click("Salimos").click("Todavía no salimos");
+    assert_eq!(world.referral(&id)["journey"]["state"], "STATE_NOT_LEFT");
     crew.click("Salimos").click("Nos retrasamos").click("45 min");
 
     let mut sara = world.regulator(71, "Dra. Sara Ejemplo");
@@ -91,7 +94,7 @@ fn regulator_records_a_call_and_redirects_and_the_crew_confirms() {
     sara.click("Redirigir").click("Enviar aquí Hospital Ajeno").shows("Cambio sin confirmar");
     desk.open(&format!("referral?id={id}")).shows("La ambulancia no ha confirmado");
 
-    stale.click("Enviar aquí Hospital de Muestra").shows("no se redirigió");
+    stale.click("Enviar aquí Hospital de Muestra").shows("no se aplicó tu cambio");
 
     // The crew's page still shows the first hospital.
     crew.click("Llegamos").shows("Cambio de destino").shows("Ya no vayan a Hospital Vecino");
@@ -101,12 +104,73 @@ fn regulator_records_a_call_and_redirects_and_the_crew_confirms() {
     sara.click("Anotar llamada").click_in("CALL_PARTY_DESTINATION", "Confirmó").shows("En camino");
     crew.click("Llegamos").click("Todavía no llegamos").click("Llegamos");
     sara.open("").shows("En la puerta");
+    sara.clone().open(&format!("regulation-redirect?id={id}")).shows("ya está en la puerta");
     world.staff(Role::Facility, FOREIGN).shows("Ambulancia en la puerta");
 
     let booking = world.referral(&id)["commitment"].as_str().expect("a bed").to_owned();
     world.post(&format!("{booking}:recordArrival"), &json!({}));
-    assert_eq!(crew.open("").shows("ya no sirve").status, 404);
+    crew.open("").shows("El hospital ya recibió al paciente").hides("Llegamos");
     sara.open("").shows("ya no está abierto");
+}
+
+#[test]
+fn desks_open_page_does_not_overwrite_a_regulators_redirect() {
+    let world = World::start();
+    let mut desk = world.staff(Role::Desk, OWN);
+    let id = send_emergency(&mut desk);
+    desk.click("Cambiar de hospital");
+
+    let mut sara = world.regulator(71, "Dra. Sara Ejemplo");
+    sara.click_in("cases", "Tomar").click("Redirigir").click("Enviar aquí Hospital Ajeno");
+    let redirected = world.referral(&id)["commitment"].clone();
+
+    desk.click("Sí, enviar").shows("no se aplicó tu cambio").shows("Hospital Ajeno");
+    assert_eq!(world.referral(&id)["commitment"], redirected);
+}
+
+#[test]
+fn regulator_who_lost_a_case_sees_who_has_it() {
+    let world = World::start();
+    refer(&world, 'B', "TRIAGE_RED", "Infarto");
+    let mut sara = world.regulator(71, "Dra. Sara Ejemplo");
+    sara.click_in("cases", "Tomar").click("Redirigir");
+
+    let mut luis = world.regulator(72, "Dr. Luis Muestra");
+    luis.open("regulation?id=0").click("Tomarlo en su lugar");
+    sara.click("Enviar aquí Hospital Ajeno").shows("Dr. Luis Muestra tiene este caso");
+}
+
+#[test]
+fn stale_or_malformed_etag_changes_nothing() {
+    let world = World::start();
+    let id = refer(&world, 'B', "TRIAGE_RED", "Infarto");
+    let triage = format!("referrals/{id}:triage");
+    let seen = world.referral(&id)["etag"].clone();
+    world.post(&triage, &json!({ "triage": "TRIAGE_ORANGE", "etag": seen }));
+
+    for (etag, reason) in [(seen, "REFERRAL_MOVED"), (json!("ayer"), "etag")] {
+        let request = json!({ "triage": "TRIAGE_YELLOW", "etag": etag });
+        let error = world.request("POST", Role::Desk, &triage, Some(&request)).into_body();
+        assert!(error.contains(reason), "{error}");
+    }
+    assert_eq!(world.referral(&id)["triage"], "TRIAGE_ORANGE");
+}
+
+#[test]
+fn search_boxes_find_a_transfer_by_its_number() {
+    let world = World::start();
+    let id = refer(&world, 'B', "TRIAGE_RED", "Infarto");
+    let users = [world.staff(Role::Desk, OWN), world.regulator(71, "Dra. Sara Ejemplo")];
+
+    for mut user in users {
+        for typed in ["", "Referencia ", "traslado #"] {
+            user.open("/web/desk/").enter("card", &format!("{typed}{id}")).shows("Infarto");
+            assert_eq!(user.query("id"), id, "{typed}");
+        }
+    }
+
+    let mut ward = world.staff(Role::Facility, NEIGHBOUR);
+    ward.open("find").enter("query", &format!("Referencia {id}")).shows("Infarto");
 }
 
 #[test]

@@ -141,6 +141,7 @@ fn next_operation(
                 triage,
                 suggested,
                 initial_offering,
+                etag: None,
             })
         }
         // Some patients are triaged again while an offer is open.
@@ -153,6 +154,7 @@ fn next_operation(
                 triage,
                 suggested,
                 initial_offering,
+                etag: None,
             })
         }
         Stage::Offered | Stage::Searching => {

@@ -43,7 +43,13 @@ impl Model {
         if !self.yields_to_emergencies(record)
             && let Some(Place::Bed(ward)) = best
         {
-            self.redirect_referral(&RedirectReferral { referral, ward, initial_offering }).ok();
+            self.redirect_referral(&RedirectReferral {
+                referral,
+                ward,
+                initial_offering,
+                etag: None,
+            })
+            .ok();
         }
     }
 

@@ -52,12 +52,16 @@ impl Model {
             return ordinary;
         };
         let Some(person) = self.patient_to_check(booking.person)? else { return ordinary };
-        let triage = self.urgency(referral);
+        let is_mild = self.level.0 >= 13 && !self.is_emergency_referral(referral);
+        let triage = if is_mild { Some(Triage::Red) } else { self.urgency(referral) };
         let access = self.commitment_access_request(id, Action::Receive);
         let emergency = self.authorise(person, &AccessRequest { triage, ..access })?;
         let booked_as = booking.person.unwrap_or(person);
         let declarer = referral.triaged_by();
         let justification = self.require_justification(booked_as, id, declarer);
+        if is_mild {
+            self.justifications.remove(&justification);
+        }
         Ok(emergency.map(|basis| Basis { reference: justification.0, ..basis }))
     }
 

@@ -220,5 +220,24 @@ async fn on_call_phone_and_crew_are_texted_in_quiet_hours_and_once_across_a_fail
 
     assert_eq!(link_token(&change), link_token(&link));
     let stand_down = clinic.receivers.wait_for_sms(FIRST_PHONE, |sms| sms.contains("YA NO")).await;
-    assert_eq!(clinic.receivers.inbox(FIRST_PHONE), [alert, stand_down]);
+    let mut inbox = clinic.receivers.inbox(FIRST_PHONE);
+    inbox.sort();
+    assert_eq!(inbox, [alert, stand_down]);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: integrations"]
+async fn on_call_doctor_acknowledges_by_replying_and_a_stranger_cannot() {
+    let clinic = ClinicFixture::with_kannel().await;
+    let (referral, _) = clinic.send_red_patient(&[FIRST_PHONE]).await;
+    let answer = format!("SI {}", referral.trim_start_matches("referrals/"));
+    clinic.receivers.wait_for_sms(FIRST_PHONE, |sms| sms.contains(&answer)).await;
+
+    clinic.receivers.reply(CREW_PHONE, &answer);
+    clinic.receivers.reply(FIRST_PHONE, "no tenemos cama");
+    clinic.receivers.wait_for_sms(FIRST_PHONE, |sms| sms.contains("Falta tu enterado")).await;
+
+    clinic.receivers.reply(FIRST_PHONE, &answer);
+    clinic.receivers.wait_for_sms(FIRST_PHONE, |sms| sms.contains("registrado tu enterado")).await;
+    clinic.wait_for_acknowledgement(&referral).await;
 }

@@ -47,6 +47,9 @@ pub enum ReferralCommand {
         triage: Option<i32>,
         #[arg(long, value_name = "FILE|-", help = localize(t!("help-triage-findings")))]
         findings: Option<PathBuf>,
+        #[arg(long, value_name = "TEXT", default_value = "", hide_default_value = true,
+            help = localize(t!("help-referral-etag")))]
+        etag: String,
     },
     #[command(about = localize(t!("help-referral-suggest")))]
     Suggest {
@@ -285,12 +288,13 @@ pub async fn run(context: &Context, command: &ReferralCommand) -> Result<Exit, C
             requested = Some(request.clone());
             request!(context, send, ReferralServiceClient::create_referral, request)?
         }
-        ReferralCommand::Triage { id, triage, findings } => {
+        ReferralCommand::Triage { id, triage, findings, etag } => {
             let request = v1::TriageReferralRequest {
                 name: referral_name(*id),
                 triage: triage.unwrap_or_default(),
                 suggestion: None,
                 findings: read_findings(findings.as_deref())?,
+                etag: etag.clone(),
                 policy_version,
                 author,
                 request_id,

@@ -18,6 +18,9 @@ pub struct RedirectArgs {
     pub ward: String,
     #[arg(long, help = localize(t!("help-referral-redirect-overcapacity")))]
     pub overcapacity: bool,
+    #[arg(long, value_name = "TEXT", default_value = "", hide_default_value = true,
+        help = localize(t!("help-referral-etag")))]
+    pub etag: String,
 }
 
 pub(super) async fn send(
@@ -31,6 +34,7 @@ pub(super) async fn send(
         expected_tier: v1::TreatmentTier::Unspecified.into(),
         overcapacity: args.overcapacity,
         expected_commitment: None,
+        etag: args.etag.clone(),
         policy_version: None,
         author: context.session.author(),
         request_id,

@@ -1,4 +1,5 @@
-//! Reads incidents. Coordinators see every patient, and a hospital those who are sent to it.
+//! Reads incidents. Coordinators and their state's regulators see every patient. A hospital sees
+//! those who are sent to it, and another state's regulators those who are their cases.
 
 use crate::access::{CareParties, Resource};
 use crate::admission::CallContext;
@@ -24,7 +25,10 @@ fn visible_part<'a>(
     let coordinators = Resource::CareParties(CareParties::for_incident(record));
     let sees_all = gateway.check_access(call, view, &coordinators).is_ok();
     let mut referrals: Vec<_> = view.incident_referrals(record.id).collect();
-    referrals.retain(|(_, referral)| sees_all || is_visible(gateway, call, view, referral));
+    let is_case = |id| gateway.check_access(call, view, &Resource::Regulation(id)).is_ok();
+    referrals.retain(|(id, referral)| {
+        sees_all || is_visible(gateway, call, view, referral) || is_case(*id)
+    });
     if referrals.is_empty() {
         return None;
     }

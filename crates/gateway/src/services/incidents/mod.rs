@@ -2,6 +2,7 @@
 
 mod board;
 mod evacuation;
+mod overflow;
 mod placement;
 
 use crate::access::operations::incident;
@@ -19,9 +20,7 @@ use api::v1::incident_service_server::IncidentService;
 use api::{names, v1};
 use identity::Curp;
 use ledger::limits::INCIDENT_PATIENTS_MAX;
-use ledger::model::{
-    AgeGroup, Moment, NeedKind, PersonStatus, Purpose, Referral, RequestId, Stage,
-};
+use ledger::model::{AgeGroup, Moment, NeedKind, PersonStatus, Purpose, Referral, RequestId};
 use ledger::operations::{
     CloseReferral, EarlyCloseReason, IdentifyPatient, IncidentTarget, PatientIdentity,
     UndoIdentification,
@@ -38,6 +37,8 @@ impl IncidentService for IncidentHandler {
         create_incident(&CreateIncidentRequest) -> IncidentResponse = placement::create;
         add_incident_patients(&AddIncidentPatientsRequest) -> IncidentResponse = placement::add;
         cancel_incident(&CancelIncidentRequest) -> IncidentResponse = cancel;
+        decline_casualties(&DeclineCasualtiesRequest) -> DeclineCasualtiesResponse
+            = overflow::decline;
         identify_patient(&IdentifyPatientRequest) -> ChangeResponse = identify;
         undo_identification(&UndoIdentificationRequest) -> UndoResponse = undo_identification;
         get_incident(&GetIncidentRequest) -> IncidentResponse = board::get;
@@ -63,7 +64,7 @@ async fn cancel(
         .any(|cached| matches!(cached.outcome, Outcome::Done(_)));
     let mut commands = Vec::new();
     for ((referral, record), row) in view.incident_referrals(id).zip(0..) {
-        if record.stage < Stage::Departed && !is_retry {
+        if record.awaits_bed() && !record.has_left() && !is_retry {
             let exit = EarlyCloseReason::Withdrawn;
             commands.push(Command {
                 request: row_id(row),

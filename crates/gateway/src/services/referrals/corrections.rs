@@ -8,11 +8,11 @@ use crate::state::GatewayState;
 use api::convert::{referral, request};
 use api::v1;
 use ledger::View;
-use ledger::model::{NeedKind, Referral, ReferralId, RequestId, Stage};
+use ledger::model::{Feature, NeedKind, Referral, ReferralId, RequestId, Stage};
 use replica::Consistency;
 
-/// Rejects a level that is too urgent for an appointment, and a first level that is too low for a
-/// pathway. A patient who improves later can get any level.
+/// Rejects an outdated `etag`, a level that is too urgent for an appointment, and a first level
+/// that is too low for a pathway. A patient who improves later can get any level.
 pub(super) async fn check_triage(
     gateway: &GatewayState,
     call: &CallContext,
@@ -20,6 +20,7 @@ pub(super) async fn check_triage(
 ) -> Result<(), ApiError> {
     let change = referral::parse_triage_request(input)?;
     check(gateway, call, change.referral, &input.request_id, |view, current| {
+        current.check_etag(change.etag)?;
         let changed = Referral {
             triage: change.triage.or(current.triage),
             suggested: change.suggested.or(current.suggested),
@@ -49,6 +50,11 @@ pub(super) async fn check_pathway(
         NeedKind::Bed { .. } => needs::check_is_urgent(view, current.urgency()),
     })
     .await
+}
+
+/// Returns an `etag` for the ledger to check too, where the cluster's level allows that.
+pub(super) fn replicated_etag(view: &View, etag: Option<u64>) -> Option<u64> {
+    etag.filter(|_| view.level().supports(Feature::ReferralEtags))
 }
 
 /// Applies a rule to a referral whose patient has yet to arrive. The ledger answers a retry, and a

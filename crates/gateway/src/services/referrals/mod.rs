@@ -90,10 +90,12 @@ impl ReferralService for ReferralHandler {
             return call.respond(Err(error));
         }
         let advice = self.plan_nearer_bed(&call, &input).await;
-        let operation = |_: &View, input: &_| {
+        let operation = |view: &View, input: &_| {
+            let change = referral::parse_triage_request(input)?;
             Ok(Operation::TriageReferral(TriageReferral {
                 initial_offering: advice.clone(),
-                ..referral::parse_triage_request(input)?
+                etag: corrections::replicated_etag(view, change.etag),
+                ..change
             }))
         };
         let changed = self.0.change(&call, &input, operation).await;
@@ -356,9 +358,13 @@ async fn redirect(
         Some("") => booked.is_some(),
         Some(name) => booked != Some(names::commitment("expected_commitment", name)?),
     };
+    let etag = referral::parse_etag(&input.etag)?;
+    let has_moved =
+        has_moved || view.referral(referral).is_some_and(|it| it.check_etag(etag).is_err());
+    let etag = corrections::replicated_etag(&view, etag);
     // The ledger rejects a move without an offering, but first answers retries and checks access.
     let initial_offering = if is_worse || has_moved { InitialOffering::default() } else { planned };
-    let operation = RedirectReferral { referral, ward, initial_offering };
+    let operation = RedirectReferral { referral, ward, initial_offering, etag };
     let build = |_: &View, _: &_| Ok(Operation::RedirectReferral(operation.clone()));
     let mut response = match gateway.change(call, input, build).await {
         Err(error) if is_worse && error.reason() == ErrorReason::ReferralMoved => {
@@ -373,6 +379,7 @@ async fn redirect(
         response.treatment =
             view.referral(referral).and_then(Referral::treatment).map(pathway::treatment_message);
         response.plan = treatment_plan(gateway, &view, referral).await;
+        response.etag = view.referral(referral).map_or_else(String::new, referral_message::etag);
         alerts::add_to_response(gateway, &view, &mut response).await;
     }
     Ok(response)
@@ -455,6 +462,7 @@ impl ReferralHandler {
                 referrals::is_visible(&self.0, call, &view, other)
             });
             response.unacknowledged = current.awaits_acknowledgement();
+            response.etag = referral_message::etag(current);
             response.triage = current.triage.map_or(0, |level| level as i32);
             if !preferred_ward.is_empty() && !response.repeated {
                 response.preferred_ward_refused = is_refused(&view, id, current, preferred_ward);

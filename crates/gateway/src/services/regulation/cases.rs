@@ -99,7 +99,7 @@ fn assess(view: &View, id: ReferralId, referral: &Referral) -> (Status, Moment) 
 
     let crew = referral.crew();
     let awaited = referral.acknowledgement.filter(|it| it.receipt.is_none());
-    match (crew.and_then(|crew| crew.at_door), awaited) {
+    match (referral.journey().at_door_since(), awaited) {
         (Some(since), Some(awaited)) => return (Status::AtDoor, since.min(awaited.due)),
         (Some(since), None) => return (Status::AtDoor, since.plus_seconds(HANDOVER_SECONDS)),
         (None, Some(awaited)) => return (Status::Unacknowledged, awaited.due),

@@ -2,18 +2,15 @@
 
 use crate::admission::CallContext;
 use crate::errors::ApiError;
+use crate::messaging::acknowledgements;
 use crate::messaging::transfer_links::resolve_alert;
 use crate::state::GatewayState;
 use api::convert::{coordination, request, service};
 use api::v1::get_alert_response::State;
 use api::{FieldError, Problem, time, v1};
-use ledger::model::{Author, BookedBed, CallerContext, Referral, ReferralId, Role, Stage};
-use ledger::operations::AcknowledgeReferral;
-use ledger::{Command, Operation, Outcome, Rejection, View};
+use ledger::model::{BookedBed, Referral, ReferralId, Stage, TransferText};
+use ledger::{Command, Outcome, Rejection, View};
 use replica::Consistency;
-
-/// The author that the journal records for an acknowledgement through a link.
-const ON_CALL_AUTHOR: Author = Author { principal: 0, role: Role::Facility };
 
 /// An alert as it stands now.
 struct Alert<'a> {
@@ -21,14 +18,14 @@ struct Alert<'a> {
     referral: &'a Referral,
     bed: BookedBed,
     /// The patients whom it covers, and whom nobody has acknowledged.
-    awaited: Vec<(ReferralId, &'a Referral)>,
+    awaited: Vec<(ReferralId, &'a Referral, &'a TransferText)>,
 }
 
 impl<'a> Alert<'a> {
     fn resolve(gateway: &GatewayState, view: &'a View, token: &str) -> Result<Self, ApiError> {
         let (id, referral, text) = resolve_alert(gateway, view, token)?;
         let bed = text.topic.bed.ok_or(Rejection::UnknownTransferLink)?;
-        let awaited = view.alerted_patients(id, referral, bed).collect();
+        let awaited = view.unacknowledged_patients(id, text);
         Ok(Self { id, referral, bed, awaited })
     }
 
@@ -38,6 +35,7 @@ impl<'a> Alert<'a> {
             _ if !self.awaited.is_empty() => State::Pending,
             Stage::Arrived | Stage::Admitted if is_this_ward => State::Arrived,
             stage if !is_this_ward || !stage.is_on_the_way() => State::NotComing,
+            _ if self.referral.awaits_acknowledgement() => State::Replaced,
             _ if self.referral.acknowledgement.is_some() => State::Acknowledged,
             _ => State::NotEmergency,
         }
@@ -58,22 +56,24 @@ pub(super) async fn get(
         revision: view.revision().0,
         ..Default::default()
     };
-    if alert.state() == State::NotComing {
+    if matches!(alert.state(), State::NotComing | State::Replaced) {
         return Ok(response);
     }
 
-    let most_urgent = alert.awaited.iter().map(|(_, it)| *it).min_by_key(|it| it.urgency());
-    let shown = most_urgent.unwrap_or(alert.referral);
+    let most_urgent = alert.awaited.iter().min_by_key(|(_, it, _)| it.urgency());
+    let (id, shown) = most_urgent.map_or((alert.id, alert.referral), |(id, it, _)| (*id, *it));
+    let ward = shown.expected_bed().unwrap_or(alert.bed).ward;
     Ok(v1::GetAlertResponse {
+        referral_id: id.0,
+        referral_ids: alert.awaited.iter().map(|(id, ..)| id.0).collect(),
         urgency: shown.urgency().map_or(0, |triage| triage as i32),
         pathway: shown.need.pathway.map_or(0, |pathway| pathway as i32),
         pathway_assumed: shown.need.has_assumed_pathway(),
-        ward_kind: view.service(alert.bed.ward).map(|it| service::kind_message(it.profile.kind)),
+        ward_kind: view.service(ward).map(|it| service::kind_message(it.profile.kind)),
         origin: shown.managing_facility().and_then(|id| coordination::facility_contact(&view, id)),
         announced_time: time::timestamp(shown.announced_arrival),
         patient_count: alert.awaited.len() as u32,
-        at_door: shown.crew().is_some_and(|crew| crew.at_door.is_some())
-            && !shown.awaits_crew_confirmation(),
+        at_door: shown.journey().at_door_since().is_some(),
         from_incident: shown.incident().is_some(),
         ..response
     })
@@ -91,27 +91,19 @@ pub(super) async fn acknowledge(
     let alert = Alert::resolve(gateway, &view, &input.token)?;
 
     let is_worse = alert.awaited.len() > input.patient_count as usize
-        || alert.awaited.iter().any(|(_, it)| it.urgency() < Some(seen));
-    if is_worse || alert.state() == State::NotComing {
+        || alert.awaited.iter().any(|(_, it, _)| it.urgency() < Some(seen));
+    if is_worse || matches!(alert.state(), State::NotComing | State::Replaced) {
         return Err(Rejection::ReferralMoved { round: alert.referral.round }.into());
     }
     if alert.awaited.is_empty() {
         return Ok(v1::ChangeResponse { revision: view.revision().0, ..Default::default() });
     }
 
-    // An acknowledgement is idempotent, so the commands need no request ID.
-    let ward = alert.bed.ward;
-    let facility = view.service(ward).map(|service| service.facility);
-    let commands = alert.awaited.iter().map(|&(referral, _)| {
-        let urgency = Some(seen);
-        let operation = AcknowledgeReferral { referral, ward, urgency, by_telephone: false };
-        Command {
-            author: Some(ON_CALL_AUTHOR),
-            caller: CallerContext { facility, ..CallerContext::NONE },
-            not_after: call.not_after,
-            ..Command::without_request_id(Operation::AcknowledgeReferral(operation))
-        }
-    });
+    let commands = alert
+        .awaited
+        .iter()
+        .filter_map(|(id, _, text)| acknowledgements::command(&view, *id, text, Some(seen)))
+        .map(|command| Command { not_after: call.not_after, ..command });
 
     let mut revision = view.revision();
     for applied in gateway.replica.propose(commands.collect(), call.deadline).await? {

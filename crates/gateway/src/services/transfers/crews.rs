@@ -92,12 +92,13 @@ pub(super) async fn get_transfer(
     let response = v1::GetTransferResponse {
         referral_id: id.0,
         called_off: crew.called_off,
+        journey: coordination::journey_message(referral),
         origin: referral.managing_facility().and_then(|id| facility_contact(&view, id)),
         centre: centre_of(&view, referral).and_then(|id| facility_contact(&view, id)),
         revision: view.revision().0,
         ..Default::default()
     };
-    if crew.called_off {
+    if !referral.awaits_bed() {
         return Ok(response);
     }
 
@@ -151,6 +152,7 @@ pub(super) async fn report(
         Step::AtDoor => CrewStep::AtDoor,
         Step::NotAtDoor => CrewStep::NotAtDoor,
         Step::Confirmed => CrewStep::Confirmed,
+        Step::NotDeparted => CrewStep::NotDeparted,
     };
     let booking = names::commitment("booking", &input.booking)?;
 

@@ -1,5 +1,5 @@
 //! The transfer service: on-call phones, and the `links` behind their `alerts` and for `crews`.
-//! `messages::transfers` sends the texts.
+//! `messaging::transfers` writes the texts.
 
 mod alerts;
 mod crews;
@@ -11,7 +11,7 @@ use crate::state::GatewayState;
 use api::convert::coordination;
 use api::v1::transfer_service_server::TransferService;
 use api::{names, v1};
-use ledger::model::{Facility, Medium, Provider};
+use ledger::model::Facility;
 use ledger::{Operation, View};
 use std::sync::Arc;
 
@@ -33,9 +33,12 @@ impl TransferService for TransferHandler {
 
 /// Whether this node has a provider that can send an SMS.
 fn sends_texts(gateway: &GatewayState) -> bool {
-    gateway.settings.messenger.borrow().as_ref().is_some_and(|messenger| {
-        messenger.providers.of(Medium::Phone).any(|it| it.provider() != Provider::WhatsApp)
-    })
+    gateway
+        .settings
+        .messenger
+        .borrow()
+        .as_ref()
+        .is_some_and(|messenger| messenger.providers.sms_providers().next().is_some())
 }
 
 async fn get_on_call(

@@ -42,10 +42,10 @@ pub struct OnCallPhone {
 }
 
 impl OnCallPhone {
-    /// Whether it receives the alerts for this ward and pathway.
+    /// Whether it receives the alerts for a patient with this ward and pathway, if any.
     #[must_use]
-    pub fn covers(&self, ward: ServiceId, pathway: Option<Pathway>) -> bool {
-        self.ward.is_none_or(|own| own == ward)
+    pub fn covers(&self, ward: Option<ServiceId>, pathway: Option<Pathway>) -> bool {
+        (self.ward.is_none() || self.ward == ward)
             && (self.pathway.is_none() || self.pathway == pathway)
     }
 }

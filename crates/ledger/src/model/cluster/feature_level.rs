@@ -375,6 +375,16 @@ features! {
     OneBed = 13,
     /// An emergency stops being a legal basis if its triage is lowered before the patient leaves.
     LoweredEmergencies = 13,
+    /// cupo texts staff about an emergency until one of them acts, and one SMS can cover several
+    /// patients.
+    PersistentAlerts = 13,
+    /// A transfer's progress is one record, which a redirect keeps. A crew at the door has left.
+    Journeys = 13,
+    /// A redirect or a new triage level can name the state that its author saw.
+    ReferralEtags = 13,
+    /// Regulators work on their state's incidents, and a hospital declines casualties in one
+    /// command. An incident's emergency covers the arrival of a casualty who was identified since.
+    SharedIncidents = 13,
 }
 
 impl Default for FeatureLevel {

@@ -3,8 +3,9 @@
 //! None of it describes the patient, so a merge or an erasure leaves it alone. It ends with its
 //! referral.
 
+use super::journey::Journey;
+use super::transfer_text::TransferText;
 use crate::limits::{CREW_UNIT_BYTES_MAX, PHONE_BYTES_MAX};
-use crate::model::catalogue::on_call::OnCallPhone;
 use crate::model::cluster::author::Author;
 use crate::model::ids::{CommitmentId, FacilityId, ServiceId};
 use crate::model::moment::{Moment, Revision};
@@ -25,6 +26,9 @@ pub struct Coordination {
     pub crew: Option<Crew>,
     /// Whether the bed changed after the patient left, and the crew is not known to have heard.
     pub rerouted: bool,
+    /// Where the patient is, once they have left.
+    #[added]
+    pub journey: Option<Journey>,
 }
 
 /// A regulator's charge of a case.
@@ -94,105 +98,6 @@ pub enum CallResult {
 
 numbered!(CallResult: NoAnswer, Spoke, Confirmed, Unable);
 
-/// An SMS about a transfer. It is recorded before it is sent, so that no later leader repeats it.
-#[derive(Clone, Debug, PartialEq, Eq, Digestible)]
-pub struct TransferText {
-    /// Its number within the referral, from 1.
-    pub number: u32,
-    /// What it says, and to whom.
-    pub topic: TextTopic,
-    /// When the leader started to send it.
-    pub started: Moment,
-    /// Its state.
-    pub status: TextStatus,
-    /// For an on-call text: whether the patient has since lost the bed that it announced.
-    pub outdated: bool,
-}
-
-/// What a text says, and to whom.
-#[derive(Clone, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
-pub struct TextTopic {
-    /// Its purpose.
-    pub kind: TextKind,
-    /// The bed that it announces; `None` if it says that there is none.
-    pub bed: Option<BookedBed>,
-    /// When the ward was asked to acknowledge, or the crew's link was issued.
-    pub since: Moment,
-    /// The on-call phone; `None` for the crew.
-    pub phone: Option<OnCallPhone>,
-}
-
-/// The purpose of a text. The numbers match the public `TransferText.Kind`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
-#[repr(u8)]
-pub enum TextKind {
-    /// It asks an on-call phone to acknowledge the patient.
-    OnCall = 1,
-    /// It tells a regulation centre that the ward has not.
-    Regulator = 2,
-    /// It gives the crew their link.
-    CrewLink = 3,
-    /// It gives the crew a new destination.
-    CrewRedirect = 4,
-    /// It tells the crew that the patient has lost their bed.
-    CrewNoBed = 5,
-    /// It tells the crew that the transfer was called off.
-    CrewCalledOff = 6,
-    /// It tells the crew that their destination may be unable to receive the patient.
-    CrewInDoubt = 7,
-    /// It tells the crew that the transfer goes on to the same bed after all.
-    CrewResumed = 8,
-    /// It tells an on-call phone that the patient is no longer coming.
-    StandDown = 9,
-}
-
-numbered!(TextKind: OnCall, Regulator, CrewLink, CrewRedirect, CrewNoBed, CrewCalledOff,
-    CrewInDoubt, CrewResumed, StandDown);
-
-impl TextKind {
-    /// Whether the text goes to the crew.
-    #[must_use]
-    pub const fn is_for_crew(self) -> bool {
-        !matches!(self, Self::OnCall | Self::Regulator | Self::StandDown)
-    }
-}
-
-/// The state of a text. The numbers match the public `TransferText.Status`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Digestible, RequiredLevel)]
-#[repr(u8)]
-pub enum TextStatus {
-    /// The leader is sending it.
-    Sending = 1,
-    /// A provider accepted it.
-    Accepted = 2,
-    /// It reached the phone.
-    Delivered = 3,
-    /// It was not sent, or did not reach the phone.
-    Failed = 4,
-    /// No result was reported in time, so it may or may not have been sent.
-    Unknown = 5,
-}
-
-numbered!(TextStatus: Sending, Accepted, Delivered, Failed, Unknown);
-
-impl TextStatus {
-    /// Whether it says more than `current`. A receipt can overtake the provider's response.
-    #[must_use]
-    pub const fn supersedes(self, current: Self) -> bool {
-        self.certainty() > current.certainty()
-    }
-
-    const fn certainty(self) -> u8 {
-        match self {
-            Self::Sending => 0,
-            Self::Unknown => 1,
-            Self::Accepted => 2,
-            Self::Failed => 3,
-            Self::Delivered => 4,
-        }
-    }
-}
-
 /// An ambulance crew that has a link to the transfer.
 #[derive(Clone, Debug, PartialEq, Eq, Digestible)]
 pub struct Crew {
@@ -208,11 +113,11 @@ pub struct Crew {
     pub known: BookedBed,
     /// When the crew last confirmed a new bed.
     pub confirmed: Option<Moment>,
-    /// When the crew reported their departure.
+    /// When the crew reported their departure, below level 13. The journey has it since.
     pub departed: Option<Moment>,
     /// Whether they reported a delay on the way to the known bed.
     pub delayed: bool,
-    /// When they reached the door of the known bed's hospital.
+    /// When they reached the door of the known bed's hospital, also below level 13.
     pub at_door: Option<Moment>,
     /// Whether the referral was closed before the arrival.
     pub called_off: bool,
@@ -236,6 +141,8 @@ pub enum CrewChange {
     AtDoor = 5,
     /// The crew took that back.
     NotAtDoor = 6,
+    /// The crew took their departure back.
+    NotDeparted = 7,
 }
 
-numbered!(CrewChange: Issued, Revoked, Confirmed, Delayed, AtDoor, NotAtDoor);
+numbered!(CrewChange: Issued, Revoked, Confirmed, Delayed, AtDoor, NotAtDoor, NotDeparted);

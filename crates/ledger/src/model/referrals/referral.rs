@@ -32,7 +32,7 @@
 
 use super::acknowledgement::Acknowledgement;
 use super::alert::DestinationWatch;
-use super::coordination::{BookedBed, CallParty, CallResult, Coordination, Crew, TransferText};
+use super::coordination::{BookedBed, CallParty, CallResult, Coordination, Crew};
 use super::decision::Decision;
 use super::incident::{Incident, IncidentMember};
 use super::note::{ReferralNote, ReferralNotes};
@@ -41,6 +41,7 @@ use super::pathway::{Pathway, Treatment};
 use super::queue_priority::QueuePriority;
 use super::stage::{CloseReason, Stage};
 use super::times::ByTriage;
+use super::transfer_text::TransferText;
 use crate::limits::{
     ADMISSION_TIMEOUT_SECONDS, CLOSED_REFERRAL_RETENTION_SECONDS, ESCALATION_DELAY_SECONDS_MIN,
     REPLY_RETENTION_SECONDS,
@@ -285,12 +286,11 @@ impl Referral {
         self.coordination.as_ref()?.crew.as_ref()
     }
 
-    /// Whether the sender or the crew has recorded that the patient left, for any bed.
+    /// Returns a hash of what staff must have seen to change the destination or the triage level.
     #[must_use]
-    pub fn has_left(&self) -> bool {
-        self.stage == Stage::Departed
-            || self.coordination.as_ref().is_some_and(|it| it.rerouted)
-            || self.crew().is_some_and(|crew| crew.departed.is_some())
+    pub fn etag(&self) -> u64 {
+        let is_at_door = self.journey().at_door_since().is_some();
+        crate::record_hash(0, &(self.pending_booking(), self.urgency(), is_at_door))
     }
 
     /// Whether the crew, with or without a link, may not know where the patient is to go now.
@@ -331,6 +331,12 @@ impl Referral {
     #[must_use]
     pub fn texts(&self) -> &[TransferText] {
         self.coordination.as_ref().map_or(&[], |coordination| &coordination.texts)
+    }
+
+    /// Returns the text with this number, unless it is too old to be kept.
+    #[must_use]
+    pub fn text(&self, number: u32) -> Option<&TransferText> {
+        self.texts().iter().find(|text| text.number == number)
     }
 
     /// Returns the number of the next text about the transfer.

@@ -3,7 +3,8 @@
 use crate::events::referral::ReferralEvent;
 use crate::limits::{CREW_UNIT_BYTES_MAX, PHONE_BYTES_MAX};
 use crate::model::{
-    Author, BookedBed, CommitmentId, Crew, CrewChange, Referral, ReferralId, Revision, Stage, Text,
+    Author, BookedBed, CommitmentId, Crew, CrewChange, Feature, Journey, Moment, Referral,
+    ReferralId, Revision, Stage, Text,
 };
 use crate::operations::referrals::redirect_referral::resume_transit;
 use crate::operations::{AdvanceReferral, Progress};
@@ -105,6 +106,9 @@ pub enum CrewStep {
     NotAtDoor,
     /// They are going to the new destination.
     Confirmed,
+    /// They reported their departure by mistake.
+    #[level(Journeys)]
+    NotDeparted,
 }
 
 impl ReportTransfer {
@@ -125,8 +129,10 @@ impl ReportTransfer {
 
         let now = context.moment;
         let has_left = referral.has_left();
+        let has_journey = context.state.level.supports(Feature::Journeys);
         match self.step {
             CrewStep::Confirmed => context.confirm_crew(id, bed),
+            CrewStep::Departed { minutes } if has_journey => announce(context, id, true, minutes)?,
             CrewStep::Departed { minutes } => {
                 announce(context, id, true, minutes)?;
                 context.update_crew(id, |crew| crew.departed = crew.departed.or(Some(now)));
@@ -136,6 +142,16 @@ impl ReportTransfer {
                 context.update_crew(id, |crew| crew.delayed = true);
                 context.emit_crew_change(id, CrewChange::Delayed);
             }
+            CrewStep::NotDeparted => match referral.journey() {
+                Journey::NotLeft => {}
+                Journey::OnTheWay { .. } => {
+                    context.undo_departure(id, bed);
+                    context.emit_crew_change(id, CrewChange::NotDeparted);
+                }
+                _ => return Err(Rejection::ReferralMoved { round: referral.round }),
+            },
+            CrewStep::AtDoor if has_journey => context.reach_door(id, bed)?,
+            CrewStep::NotAtDoor if has_journey => context.undo_door(id, bed)?,
             CrewStep::AtDoor if crew.at_door.is_none() => {
                 context.update_crew(id, |crew| crew.at_door = Some(now));
                 context.emit_crew_change(id, CrewChange::AtDoor);
@@ -210,6 +226,57 @@ impl ApplyContext<'_> {
         if must_resume {
             resume_transit(self, id);
         }
+        self.review_related_alerts(id);
+    }
+
+    /// Records that the ambulance is at the door. The patient then counts as departed for this bed,
+    /// which only staff can take from them.
+    fn reach_door(&mut self, id: ReferralId, bed: BookedBed) -> Result<(), Rejection> {
+        let referral = self.state.referrals.find(id)?;
+        let journey = referral.journey();
+        if journey.at_door_since().is_some() {
+            return Ok(());
+        }
+
+        if referral.stage < Stage::Departed {
+            announce(self, id, true, 0)?;
+        }
+        let door =
+            Journey::AtDoor { departed: journey.departed(), since: self.moment, ward: bed.ward };
+        self.state.update_referral(id, |referral| referral.set_journey(door));
+        self.emit_crew_change(id, CrewChange::AtDoor);
+        Ok(())
+    }
+
+    fn undo_door(&mut self, id: ReferralId, bed: BookedBed) -> Result<(), Rejection> {
+        match self.state.referrals.find(id)?.journey() {
+            Journey::AtDoor { departed: Some(departed), .. } => {
+                self.state.update_referral(id, |it| it.set_journey(Journey::OnTheWay { departed }));
+            }
+            Journey::AtDoor { departed: None, .. } => self.undo_departure(id, bed),
+            _ => return Ok(()),
+        }
+        self.emit_crew_change(id, CrewChange::NotAtDoor);
+        Ok(())
+    }
+
+    /// Takes a referral back to before its patient left.
+    fn undo_departure(&mut self, id: ReferralId, bed: BookedBed) {
+        let stage = Stage::Accepted;
+        let announced = Moment::ZERO;
+        let now = self.moment;
+        self.state.update_referral(id, |referral| {
+            referral.set_journey(Journey::NotLeft);
+            referral.stage = stage;
+            referral.since = now;
+            referral.announced_arrival = announced;
+        });
+        self.update_crew(id, |crew| crew.delayed = false);
+
+        let event =
+            ReferralEvent::Advanced { stage, commitment: bed.booking, announced, arrived: None };
+        self.emit_referral_event(id, self.facility_of(bed.booking), event);
+        self.review_emergency_basis(id);
         self.review_related_alerts(id);
     }
 

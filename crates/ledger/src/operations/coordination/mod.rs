@@ -12,4 +12,4 @@ pub use centres::{AddShiftNote, RemoveShiftNote, SetRegulationCentre};
 pub use crews::{CrewStep, IssueCrewLink, ReportTransfer, RevokeCrewLink};
 pub use put_on_call::PutOnCall;
 pub use record_case_call::RecordCaseCall;
-pub use texts::{RecordTextStatus, StartText};
+pub use texts::{RecordTextStatus, SharedText, StartText};

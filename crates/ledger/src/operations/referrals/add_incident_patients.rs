@@ -85,7 +85,8 @@ impl AddIncidentPatients {
             IncidentTarget::Ongoing(id) => {
                 let incident = context.state.incident(*id).ok_or(Rejection::UnknownIncident)?;
                 let facility = incident.facility.map(|id| context.state.responsible_facility(id));
-                let is_colleague = office.is_some() && office == facility;
+                let is_colleague =
+                    office.is_some() && office == facility || context.caller_regulates(incident);
                 if author.role == Role::Desk && author != incident.coordinator && !is_colleague {
                     return Err(Rejection::NotYours);
                 }

@@ -20,12 +20,16 @@ pub struct RedirectReferral {
     /// The ranking, the time to arrive and any reason to exceed the ward's capacity. Its mode and
     /// candidates are ignored.
     pub initial_offering: InitialOffering,
+    /// The [`Referral::etag`](crate::model::Referral::etag) that the author saw.
+    #[added(ReferralEtags)]
+    pub etag: Option<u64>,
 }
 
 impl RedirectReferral {
     /// Rejections, in order: [`Rejection::RoleMissing`], [`Rejection::UnknownReferral`],
     /// [`Rejection::Forgotten`], [`Rejection::ReferralClosed`], [`Rejection::NotYours`],
-    /// [`Rejection::WrongStage`] before triage or after arrival, [`Rejection::WardUnsuitable`],
+    /// [`Rejection::WrongStage`] before triage or after arrival, [`Rejection::ReferralMoved`] for
+    /// an outdated `etag`, [`Rejection::WardUnsuitable`],
     /// [`Rejection::WardOutOfService`], [`Rejection::ReferralMoved`] without a search result,
     /// [`Rejection::OutOfBounds`], [`Rejection::AlreadyHeld`], and those of a
     /// [`Hold`](super::Hold).
@@ -43,6 +47,7 @@ impl RedirectReferral {
         if context.state.destination(&referral) == Some(self.ward) {
             return context.referral_result(id);
         }
+        referral.check_etag(self.etag)?;
         // Staff may choose a facility that can only stabilise the patient.
         if !referral.awaits_bed() || !context.state.can_receive(self.ward, &referral) {
             return Err(Rejection::WardUnsuitable);

@@ -32,12 +32,16 @@ pub struct TriageReferral {
     pub suggested: Option<Suggestion>,
     /// A search result computed in advance, used if the referral becomes an emergency.
     pub initial_offering: InitialOffering,
+    /// The [`Referral::etag`](crate::model::Referral::etag) that the author saw.
+    #[added(ReferralEtags)]
+    pub etag: Option<u64>,
 }
 
 impl TriageReferral {
     /// Rejections, in order: [`Rejection::RoleMissing`] (also for a citizen),
     /// [`Rejection::UnknownReferral`], [`Rejection::Forgotten`], [`Rejection::ReferralClosed`],
-    /// [`Rejection::WrongStage`] once the patient has arrived.
+    /// [`Rejection::WrongStage`] once the patient has arrived, [`Rejection::ReferralMoved`] for an
+    /// outdated `etag`.
     pub(crate) fn apply(&self, context: &mut ApplyContext<'_>) -> Result<Done, Rejection> {
         let author = context.author.ok_or(Rejection::RoleMissing)?;
         let current = context.state.referrals.find_open(self.referral)?;
@@ -46,6 +50,7 @@ impl TriageReferral {
         if stage >= Stage::Arrived {
             return Err(Rejection::WrongStage { stage });
         }
+        current.check_etag(self.etag)?;
 
         let mut changed =
             self.triaged_referral(current, author, |triage| context.state.is_emergency(triage));
@@ -87,7 +92,8 @@ impl TriageReferral {
         let best = self.initial_offering.0.as_ref().and_then(|it| it.candidates.first());
         if may_move && let Some(&Place::Bed(ward)) = best {
             let initial_offering = self.initial_offering.clone();
-            let redirect = RedirectReferral { referral: self.referral, ward, initial_offering };
+            let redirect =
+                RedirectReferral { referral: self.referral, ward, initial_offering, etag: None };
             // After a rejection, the patient keeps their bed and the new level.
             redirect.apply(context).ok();
         }

@@ -150,6 +150,7 @@ impl ApplyContext<'_> {
         may_act_on_commitment(referral.author, Some(caller))
             || is_colleague
             || self.state.case_regulator(referral) == Some(caller)
+            || referral.incident().is_some_and(|incident| self.caller_regulates(incident))
             || is_desk_for_citizen(referral.author, Some(caller))
             || self.is_own_record(referral.person)
     }

@@ -3,8 +3,8 @@
 
 use crate::events::EventKind;
 use crate::model::{
-    Action, Basis, BasisKind, Commitment, CommitmentId, Incident, IncidentId, JustificationId,
-    PersonId, PersonStatus, Referral, ReferralId, Stage, Triage,
+    Action, Basis, BasisKind, Commitment, CommitmentId, Feature, Incident, IncidentId,
+    JustificationId, PersonId, PersonStatus, Referral, ReferralId, Stage, Triage,
 };
 use crate::rejection::Rejection;
 use crate::state::{ApplyContext, State};
@@ -105,7 +105,8 @@ fn can_follow(earlier: &Referral, later: &Referral) -> bool {
 impl ApplyContext<'_> {
     /// Returns the legal basis for an arrival. Identifying an incident's patient can end the
     /// coverage under which their bed was booked. Their triage then counts as in any referral: it
-    /// may declare an emergency, which the staff member who assigned it must justify.
+    /// may declare an emergency, which the staff member who assigned it must justify. For any other
+    /// level, the incident's emergency covers the bed that it booked.
     pub fn basis_for_arrival(&mut self, id: CommitmentId) -> Result<Option<Basis>, Rejection> {
         let rejection = match self.legal_basis_for(id, Action::Receive) {
             Ok(basis) => return Ok(basis),
@@ -120,13 +121,22 @@ impl ApplyContext<'_> {
             return Err(rejection);
         };
         // A basis that was revoked, or declared in error, must not come back as a new emergency.
-        if referral.incident().is_none() || booking.basis().is_some() {
+        let Some(incident) = referral.incident().filter(|_| booking.basis().is_none()) else {
             return Err(rejection);
-        }
-        let emergency = self.check_basis(id, booking, Action::Receive, None, referral.urgency())?;
+        };
+        let is_covered = self.state.level.supports(Feature::SharedIncidents)
+            && !self.state.is_emergency_referral(referral);
+        let triage =
+            if is_covered { Some(self.state.emergency_threshold()) } else { referral.urgency() };
+        let emergency = self.check_basis(id, booking, Action::Receive, None, triage)?;
+        let reason = incident.profile.justification;
         let declarer = referral.triaged_by();
         // The booking's own person ID does not tell the declarer who the patient turned out to be.
         let justification = self.require_justification(person, id, declarer);
+        if is_covered {
+            self.close_justification(justification);
+            self.emit(None, EventKind::Justified { justification, person, reason });
+        }
         Ok(emergency.map(|basis| Basis { reference: justification.0, ..basis }))
     }
 

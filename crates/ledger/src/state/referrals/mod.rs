@@ -236,7 +236,9 @@ impl State {
         let can_reopen = !before.stage.is_open() && self.level.supports(Feature::DependentRecords);
         let person = before.person.filter(|_| can_reopen);
         let survivor = person.and_then(|id| Some(self.people.person(id).ok()?.0));
-        let is_coordinated = self.level.supports(Feature::Regulation);
+        let hospital_of = |ward: ServiceId| Some(self.services.get(ward.0.into())?.facility);
+        let recorder =
+            changes::Recorder { level: self.level, now: self.moment, hospital_of: &hospital_of };
         self.referrals.update_indexes(id, &before, false);
         self.deadlines.remove(&(before.deadline, Timer::Referral(id)));
         let changed = self.referrals.records.update(id.0, |referral| {
@@ -247,9 +249,7 @@ impl State {
             if let Some(rules) = &rules {
                 referral.acknowledgement = rules.apply(&before, referral);
             }
-            if is_coordinated {
-                changes::record(&before, referral);
-            }
+            recorder.record(&before, referral);
             referral.deadline = referral.next_deadline(&timeouts);
             (result, referral.clone())
         });

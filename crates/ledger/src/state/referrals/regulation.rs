@@ -2,7 +2,8 @@
 
 use crate::events::staff::StaffEvent;
 use crate::model::{
-    Author, CaseAssignment, Facility, FacilityId, FacilityStatus, Job, Referral, Role,
+    Author, CaseAssignment, Facility, FacilityId, FacilityStatus, Feature, Incident, IncidentId,
+    Job, Referral, Role,
 };
 use crate::state::{ApplyContext, State};
 use crate::{EventKind, Rejection};
@@ -28,6 +29,28 @@ impl State {
             .by_login(login)
             .is_none_or(|account| account.profile.job == Some(Job::Regulator) && !account.revoked);
         self.open_centre(works_at).filter(|_| login.role == Role::Desk && has_job)
+    }
+
+    /// Whether a login is a regulator of the state that coordinates an incident: that of its
+    /// facility or, without one, of any hospital that its patients go to.
+    pub fn regulates_incident(&self, login: Author, works_at: FacilityId, id: IncidentId) -> bool {
+        let Some((centre, incident)) =
+            self.regulator_centre(login, works_at).zip(self.incident(id))
+        else {
+            return false;
+        };
+        let is_in_state = |facility: &Facility| facility.clues.state() == centre.clues.state();
+
+        self.level.supports(Feature::SharedIncidents)
+            && match incident.facility {
+                Some(facility) => self.facilities.get(facility.0.into()).is_some_and(is_in_state),
+                None => self
+                    .incident_referrals(id)
+                    .filter_map(|(_, referral)| {
+                        self.facility_of_ward(referral.acceptance()?.service)
+                    })
+                    .any(|(_, hospital)| is_in_state(hospital)),
+            }
     }
 
     /// Returns who has a case. It is nobody once that login has ceased to be a regulator.
@@ -70,6 +93,13 @@ impl ApplyContext<'_> {
             .zip(self.caller.facility)
             .filter(|(login, centre)| self.state.regulator_centre(*login, *centre).is_some())
             .ok_or(Rejection::NotRegulator)
+    }
+
+    /// Whether the caller is a regulator of the state that coordinates an incident.
+    pub fn caller_regulates(&self, incident: &Incident) -> bool {
+        self.author.zip(self.caller.facility).is_some_and(|(login, centre)| {
+            self.state.regulates_incident(login, centre, incident.id)
+        })
     }
 
     /// Makes a facility a regulation centre, or ends that. Returns whether the facility exists.

@@ -7,6 +7,7 @@ use crate::model::{
     EndedReferral, Ending, Feature, Moment, Offer, OfferAnswer, Place, Referral, ReferralId, Role,
     Stage, Status,
 };
+use crate::rejection::Rejection;
 use crate::state::ApplyContext;
 use alloc::vec::Vec;
 
@@ -24,6 +25,19 @@ impl Referral {
                 CloseReason::Withdrawn | CloseReason::Improved | CloseReason::TakenElsewhere,
             ) => Some(self.since.plus_seconds(CORRECTION_WINDOW_SECONDS)),
             _ => None,
+        }
+    }
+
+    /// Checks that the author of a change saw the referral as it is, if they say what they saw.
+    ///
+    /// # Errors
+    /// [`Rejection::ReferralMoved`] if it has changed since.
+    pub fn check_etag(&self, seen: Option<u64>) -> Result<(), Rejection> {
+        match seen {
+            Some(seen) if seen != self.etag() => {
+                Err(Rejection::ReferralMoved { round: self.round })
+            }
+            _ => Ok(()),
         }
     }
 
@@ -334,6 +348,9 @@ impl ApplyContext<'_> {
             Some(referral.announced_arrival)
         });
         if let Some(announced) = arrived {
+            if time.is_some() {
+                self.state.update_referral(id, |referral| referral.correct_arrival_time(time));
+            }
             let stage = Stage::Arrived;
             let at = self.facility_of(commitment);
             self.emit_referral_event(

@@ -1,171 +1,11 @@
-//! Regulators, on-call texts and crews.
+//! Regulators and crews.
 
 use super::alerts::{BOOKED, assert_referral};
-use crate::model::{Moment, ReferralId, Stage, TextKind, TextStatus};
-use crate::operations::{RecordTextStatus, StartText};
+use super::night::{CASE, CRUM, assert_texts, night};
+use crate::model::{Stage, TextKind};
 use crate::tests::check;
 use crate::tests::script::Script;
-use crate::{Command, Operation};
 use alloc::format;
-use alloc::string::{String, ToString};
-use alloc::vec::Vec;
-
-const CASE: ReferralId = ReferralId(0);
-
-/// The options of a regulator's command.
-const CRUM: &str = "office=OCIMB000035";
-
-/// A red patient is booked at second 1, and the ward has a minute to acknowledge.
-fn night(table: &str) -> Script {
-    check(&format!(
-        "{}
-        1 o1 facility OCIMB000035 => facility 3
-        1 o1 regulate OCIMB000035 => ok
-        1 o1 on-call OCIMB000035 crum => ok
-        {}",
-        BOOKED.replace("level 10", "level 12"),
-        table.replace("CRUM", CRUM)
-    ))
-}
-
-fn at(script: &Script, seconds: u64) -> Moment {
-    script.parse_line(&format!("{seconds} - tick")).0
-}
-
-fn start_command(script: &Script, id: ReferralId, now: Moment) -> Option<StartText> {
-    let topic = script.ledger.due_text(id, now)?;
-    Some(StartText { referral: id, number: script.ledger.referral(id)?.next_text_number(), topic })
-}
-
-/// Acts as the leader at one second: sends each text that is due, with this result. Returns each
-/// one's phone, or its kind if it is for the crew.
-fn send(script: &mut Script, seconds: u64, status: TextStatus) -> Vec<String> {
-    let now = at(script, seconds);
-    script.line(&format!("{seconds} - tick"));
-    let ids: Vec<_> = script.ledger.texted_referrals().map(|(id, _)| id).collect();
-
-    let mut sent = Vec::new();
-    for referral in ids {
-        while let Some(start) = start_command(script, referral, now) {
-            sent.push(match &start.topic.phone {
-                Some(phone) => phone.number.to_string(),
-                None => format!("{:?}", start.topic.kind),
-            });
-            let result = RecordTextStatus { referral, number: start.number, status };
-            for operation in [Operation::StartText(start), Operation::RecordTextStatus(result)] {
-                assert_eq!(script.apply(now, Command::without_request_id(operation)), "ok");
-            }
-        }
-    }
-    sent
-}
-
-/// Asserts the texts that a working provider gets at each second.
-#[track_caller]
-fn assert_texts(script: &mut Script, expected: &[(u64, &[&str])]) {
-    for (seconds, texts) in expected {
-        assert_eq!(send(script, *seconds, TextStatus::Accepted), *texts, "at second {seconds}");
-    }
-}
-
-#[test]
-fn silence_reaches_each_phone_and_then_the_regulator_once() {
-    let mut script = night("1 f1 on-call OCIMB000011 first second => ok");
-    assert_texts(
-        &mut script,
-        &[(1, &["first"]), (60, &[]), (61, &["second"]), (120, &[]), (121, &["crum"]), (900, &[])],
-    );
-}
-
-#[test]
-fn phone_hears_only_of_its_ward_and_pathway() {
-    let mut script =
-        night("1 f1 on-call OCIMB000011 er@OCIMB000011/er neuro@stroke icu@OCIMB000011/icu => ok");
-    assert_texts(&mut script, &[(1, &["icu"]), (61, &["crum"])]);
-    script.lines("62 f1 on-call OCIMB000011 other@OCIMS000015/icu => UnknownService");
-}
-
-#[test]
-fn hospital_without_phones_has_its_minute_before_the_regulator() {
-    assert_texts(&mut night(""), &[(1, &[]), (60, &[]), (61, &["crum"])]);
-}
-
-#[test]
-fn acknowledgement_or_a_regulator_ends_the_escalation() {
-    for line in ["30 f1 seen 0 OCIMB000011/icu", &format!("30 d7 assign 0 d7 {CRUM}")] {
-        let mut script = night("1 f1 on-call OCIMB000011 first => ok");
-        assert_texts(&mut script, &[(1, &["first"])]);
-        script.line(line);
-        assert_texts(&mut script, &[(61, &[]), (121, &[])]);
-    }
-}
-
-#[test]
-fn case_that_was_only_handed_over_still_reaches_the_regulators_phone() {
-    let mut script = night("2 d7 assign 0 d8 CRUM => ok");
-    assert_texts(&mut script, &[(61, &["crum"])]);
-}
-
-#[test]
-fn failure_moves_on_at_once_and_is_tried_three_times() {
-    let mut script =
-        night("1 f1 on-call OCIMB000011 first second => ok\n1 o1 on-call OCIMB000035 => ok");
-    let both = ["first", "second"];
-    for (seconds, expected) in [(1, &both[..]), (30, &[]), (31, &both), (61, &both), (91, &[])] {
-        assert_eq!(send(&mut script, seconds, TextStatus::Failed), expected, "at second {seconds}");
-    }
-}
-
-#[test]
-fn text_with_an_unknown_result_is_never_repeated() {
-    let mut script = night("1 f1 on-call OCIMB000011 first second => ok");
-    assert_eq!(send(&mut script, 1, TextStatus::Unknown), ["first", "second"]);
-    assert_texts(&mut script, &[(40, &[]), (61, &["crum"]), (200, &[])]);
-}
-
-#[test]
-fn only_one_of_two_leaders_may_send_a_text() {
-    let mut script = night("1 f1 on-call OCIMB000011 first => ok");
-    let now = at(&script, 1);
-    let start = Operation::StartText(start_command(&script, CASE, now).unwrap());
-
-    let outcomes =
-        [start.clone(), start].map(|it| script.apply(now, Command::without_request_id(it)));
-    assert_eq!(outcomes[0], "ok");
-    assert!(outcomes[1].starts_with("ReferralMoved"), "{outcomes:?}");
-}
-
-#[test]
-fn new_phone_is_not_woken_for_an_old_case() {
-    let mut script = night("3601 f1 on-call OCIMB000011 first => ok");
-    assert_texts(&mut script, &[(3601, &[])]);
-}
-
-#[test]
-fn redirect_alerts_the_new_ward_and_stands_the_old_one_down() {
-    let mut script =
-        night("1 f1 on-call OCIMB000011 first second => ok\n1 f2 on-call OCIMS000015 other => ok");
-    assert_texts(&mut script, &[(1, &["first"])]);
-    script.line("10 d1 redirect 0 OCIMS000015/icu");
-    assert_texts(&mut script, &[(10, &["other", "first"]), (61, &[]), (70, &["crum"])]);
-}
-
-#[test]
-fn incident_sends_one_text_for_its_patients_in_a_ward() {
-    let mut script = night(
-        "2 f1 seen 0 OCIMB000011/icu => referral 0 Accepted round 2 by 0
-        2 f2 report OCIMS000015/icu #2 total=2 free=2 through=0 => ok
-        2 f2 on-call OCIMS000015 first => ok",
-    );
-    script.line("3 d1 incident new 11 12 office=OCIMB000023");
-    for id in [1, 2] {
-        script.line(&format!("3 d1 triage {id} triage=red"));
-        let round = script.ledger.referral(ReferralId(id)).unwrap().round;
-        let outcome = script.line(&format!("3 - notify {id} OCIMS000015/icu round={round}"));
-        assert!(outcome.contains("Accepted"), "{outcome}");
-    }
-    assert_texts(&mut script, &[(3, &["first"])]);
-}
 
 #[test]
 fn two_regulators_never_have_a_case_unknowingly() {
@@ -246,7 +86,7 @@ fn link_ends_with_the_arrival_or_its_replacement() {
         5 d1 crew-link 0 mobile => ok
         5 d0 crew 0 at-door bed=0 => ok",
     );
-    assert_eq!(script.ledger.referral(CASE).unwrap().stage, Stage::Accepted);
+    assert_eq!(script.ledger.referral(CASE).unwrap().stage, Stage::Departed);
 
     let mut script = script;
     script.line("6 f1 arrive 0");
@@ -336,22 +176,7 @@ fn undone_close_keeps_the_ambulance_at_the_door() {
     }
 
     script.lines("6 d0 crew 0 confirmed bed=0 => ok");
-    assert!(script.ledger.referral(CASE).unwrap().crew().unwrap().at_door.is_some());
-}
-
-#[test]
-fn hospital_that_gets_the_patient_after_all_is_not_stood_down() {
-    let mut script = night("1 f1 on-call OCIMB000011 first => ok");
-    assert_texts(&mut script, &[(1, &["first"])]);
-    for line in ["2 d1 redirect 0 OCIMS000015/icu", "2 d1 redirect 0 OCIMB000011/icu"] {
-        script.line(line);
-    }
-    assert_texts(&mut script, &[(2, &["first"])]);
-
-    for (seconds, line) in [(3, "arrive"), (4, "discharge")] {
-        script.line(&format!("{seconds} f1 {line} 2"));
-        assert_texts(&mut script, &[(seconds, &[])]);
-    }
+    assert!(script.ledger.referral(CASE).unwrap().journey().at_door_since().is_some());
 }
 
 #[test]

@@ -217,3 +217,28 @@ fn arrival_is_an_emergency_only_by_triage_and_policy() {
         assert_eq!(script.ledger.justifications_from(JustificationId(0)).count(), 0);
     }
 }
+
+#[test]
+fn mild_casualty_identified_on_the_way_arrives_on_the_incidents_emergency() {
+    for triage in ["yellow", "green"] {
+        let mut script = identified_on_the_way(&OPENED.replace("level 10", "level 13"), triage);
+        script.lines("5 f1 arrive 0 => ok");
+
+        let booking = script.ledger.commitment(CommitmentId(0)).unwrap();
+        assert_eq!(booking.basis().map(|basis| basis.kind), Some(BasisKind::Emergency));
+        assert_eq!(script.ledger.justifications_from(JustificationId(0)).count(), 0);
+        script.lines("6 f1 look 1 IMB => NeedsPermission");
+    }
+}
+
+#[test]
+fn regulator_adds_patients_to_an_incident_of_their_state_only() {
+    for (centre, expected) in [("OCIMB000035", "referral 2"), ("PLIMB000035", "NotYours")] {
+        let mut script = check(&OPENED.replace("level 10", "level 13"));
+        script.line(&format!("2 o1 facility {centre}"));
+        script.lines(&format!("2 o1 regulate {centre} => ok"));
+
+        let outcome = script.line(&format!("3 d7 incident 0 13 office={centre}"));
+        assert!(outcome.starts_with(expected), "{centre}: {outcome}");
+    }
+}

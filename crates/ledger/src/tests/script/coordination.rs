@@ -66,6 +66,7 @@ pub fn operation(script: &Script, words: &[&str], options: &Options<'_>) -> Opti
                 "delayed" => CrewStep::Delayed { minutes: minutes() },
                 "at-door" => CrewStep::AtDoor,
                 "not-at-door" => CrewStep::NotAtDoor,
+                "not-departed" => CrewStep::NotDeparted,
                 _ => CrewStep::Confirmed,
             },
         }),

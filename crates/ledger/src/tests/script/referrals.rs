@@ -40,6 +40,7 @@ pub fn operation(script: &Script, words: &[&str], options: &Options<'_>) -> Opti
             triage: level("triage"),
             suggested,
             initial_offering: initial_offering(),
+            etag: options.get("etag").map(|text| number(text)),
         }),
         "offer" | "invite" | "notify" => Operation::MakeOffers(MakeOffers {
             referral: id(),
@@ -105,6 +106,7 @@ pub fn operation(script: &Script, words: &[&str], options: &Options<'_>) -> Opti
             referral: id(),
             ward: script.service(words[2]),
             initial_offering: InitialOffering(Some(to_offering(&"notify"))),
+            etag: options.get("etag").map(|text| number(text)),
         }),
         "unexit" => Operation::ReopenReferral(ReopenReferral { referral: id() }),
         "exit" => Operation::CloseReferral(CloseReferral {

@@ -268,7 +268,7 @@ fn suspension_alerts_and_each_override_records_its_treatment() {
         let referral = world.ledger.referral(FIRST).unwrap();
         let initial_offering =
             plan_redirect(&index, &world.ledger, referral, choose(ward, Stabilisation), world.now);
-        let redirect = RedirectReferral { referral: FIRST, ward, initial_offering };
+        let redirect = RedirectReferral { referral: FIRST, ward, initial_offering, etag: None };
         world.apply_ok(Operation::RedirectReferral(redirect));
         assert_eq!(booked(&world, FIRST), expected);
     }
@@ -283,7 +283,7 @@ fn chosen_ward_outside_the_ranking_records_its_travel_time() {
     let referral = world.ledger.referral(FIRST).unwrap();
     let initial_offering =
         plan_redirect(&index, &world.ledger, referral, choose(ward, Stabilisation), world.now);
-    let redirect = RedirectReferral { referral: FIRST, ward, initial_offering };
+    let redirect = RedirectReferral { referral: FIRST, ward, initial_offering, etag: None };
     world.apply_ok(Operation::RedirectReferral(redirect));
 
     let decision = world.ledger.referral(FIRST).unwrap().decision.as_ref().unwrap();

@@ -20,7 +20,7 @@ use std::sync::Arc;
 fn set_triage(referral: ReferralId, triage: Triage) -> TriageReferral {
     let triage = Some(triage);
     let initial_offering = InitialOffering::default();
-    TriageReferral { referral, triage, suggested: None, initial_offering }
+    TriageReferral { referral, triage, suggested: None, initial_offering, etag: None }
 }
 
 impl World {

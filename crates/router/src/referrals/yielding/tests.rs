@@ -81,6 +81,7 @@ pub fn raise_to_red(world: &mut World, referral: u64) {
         triage: Some(Red),
         suggested: None,
         initial_offering: InitialOffering::default(),
+        etag: None,
     };
     let index = ServiceIndex::build(&world.ledger);
     request.initial_offering =

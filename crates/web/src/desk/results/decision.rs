@@ -7,7 +7,7 @@ use crate::components::pathway::render_plan;
 use crate::desk::comparison::Comparison;
 use crate::desk::pathways;
 use crate::request::error::PageError;
-use crate::ui::{Card, NextStep};
+use crate::ui::{Card, NextStep, Notice};
 use api::v1::WardFit;
 use i18n::t;
 use maud::{Html, html};
@@ -21,7 +21,13 @@ impl Results<'_> {
         let mut listed = found.candidates.iter().chain(&found.own_ward);
         let is_stabilising_listed = listed.any(|ward| Some(&ward.service) == stabilising);
 
-        Ok(html! {
+        let recommended = found.candidates.first().map_or("", |best| &best.service);
+
+        // The clerk may be reading it, so it changes only with its recommendation, and says so.
+        Ok(html! { div.contents id="decision" data-live data-key=(recommended) {
+            div data-changed hidden tabindex="-1" {
+                (Notice::warning(t!(context, "web-decision-changed")))
+            }
             (pathways::render_warnings(context, request, &self.directory))
             (render_plan(context, self.remedies.plan.as_ref()))
             @match found.candidates.first() {
@@ -41,7 +47,7 @@ impl Results<'_> {
                     p { (self.agreed_link()) }
                 }
             }
-        })
+        } })
     }
 
     /// Renders what to do while no ward can be recommended.

@@ -230,7 +230,7 @@ impl Results<'_> {
         SendForm {
             id: format!("send-{list}-{}", place.place_number),
             action: "keep",
-            fields: fields.with("now", 1),
+            fields: fields.with("now", 1).with_some("etag", self.request.etag.as_ref()),
             label,
             is_recommended: self.is_default(listing),
         }

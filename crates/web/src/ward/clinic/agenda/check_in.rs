@@ -4,6 +4,7 @@ use super::visits::{self, Visits};
 use super::{Agenda, Panel, columns, visit};
 use crate::components::{card, patients, places, tabs};
 use crate::limits::ROWS_MAX;
+use crate::referrals;
 use crate::request::calls::{linearizable, person_reference};
 use crate::request::error::PageError;
 use crate::request::fields::{Fields, Flag};
@@ -89,6 +90,10 @@ pub(super) fn form(agenda: &Agenda<'_>, panel: &Panel) -> Html {
 
 /// Handles what the clerk typed or scanned.
 pub(super) async fn panel(agenda: &Agenda<'_>) -> Result<Panel, PageError> {
+    if let Some(id) = referrals::typed_number(agenda.context.fields.text("card")) {
+        return Ok(Panel::Redirect(referrals::url(id)));
+    }
+
     match Box::pin(check_in(agenda)).await {
         Err(error) if !error.is_retryable() => Ok(Panel::ScanError(error.message(agenda.context))),
         result => result,

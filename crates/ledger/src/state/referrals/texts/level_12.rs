@@ -1,30 +1,16 @@
-//! Which text about a transfer is due.
-//!
-//! The answer depends only on the replicated state and the time. The leader records a text before
-//! it sends it, which changes the answer, so no two leaders send the same one.
+//! The rules of level 12, which tries each text three times and never repeats one that may have
+//! arrived. Stored logs need them.
 
+use super::{crew, phones_of};
 use crate::limits::{
-    NO_BED_TEXT_DELAY_SECONDS, STAND_DOWN_WINDOW_SECONDS, TEXT_ATTEMPTS_MAX, TEXT_RETRY_SECONDS,
-    TEXT_WINDOW_SECONDS,
+    STAND_DOWN_WINDOW_SECONDS, TEXT_ATTEMPTS_MAX, TEXT_RETRY_SECONDS, TEXT_WINDOW_SECONDS,
 };
 use crate::model::{
-    BedAlert, BookedBed, CallParty, Crew, Facility, Moment, OnCallPhone, Referral, ReferralId,
-    ServiceId, Stage, TextKind, TextStatus, TextTopic, TransferText,
+    BookedBed, Crew, Moment, OnCallPhone, Referral, ReferralId, ServiceId, Stage, TextKind,
+    TextStatus, TextTopic, TransferText,
 };
 use crate::state::State;
 use alloc::vec::Vec;
-
-/// Whether a text about a referral can become due or is in flight, whatever the time.
-pub(super) fn may_need_text(referral: &Referral) -> bool {
-    let has_crew = referral
-        .crew()
-        .is_some_and(|crew| !crew.phone.is_empty() && (referral.awaits_bed() || crew.called_off));
-
-    has_crew
-        || referral.awaits_acknowledgement()
-        || owed_stand_downs(referral).next().is_some()
-        || referral.texts().iter().any(|text| text.status == TextStatus::Sending)
-}
 
 /// Iterates over the on-call texts that a stand-down has yet to correct, each with its attempts. An
 /// incident's text also announced other patients, so it stands.
@@ -58,8 +44,12 @@ fn may_attempt(attempts: &[&TransferText], now: Moment) -> bool {
 
 impl State {
     /// Returns the next text about a referral, if one is due.
-    pub fn due_text(&self, id: ReferralId, now: Moment) -> Option<TextTopic> {
-        let referral = self.referrals.records.get(id.0)?;
+    pub(super) fn due_text(
+        &self,
+        id: ReferralId,
+        referral: &Referral,
+        now: Moment,
+    ) -> Option<TextTopic> {
         let is_in_doubt = self.is_destination_in_doubt(id, referral);
 
         referral
@@ -67,22 +57,6 @@ impl State {
             .and_then(|crew| due_crew_text(referral, crew, is_in_doubt, now))
             .or_else(|| self.due_alert(id, referral, now))
             .or_else(|| self.due_stand_down(referral, now))
-    }
-
-    /// Whether the hospital that has a patient's bed may be unable to receive them.
-    pub fn is_destination_in_doubt(&self, id: ReferralId, referral: &Referral) -> bool {
-        use BedAlert::{LacksCapability, NoBed, OutOfService, OutsideHours, Suspended, Unsuitable};
-        let has_alert = || {
-            matches!(
-                self.referral_alert(id, referral),
-                Some(
-                    OutOfService | NoBed | Suspended | LacksCapability | OutsideHours | Unsuitable
-                )
-            )
-        };
-
-        referral.expected_bed().is_some()
-            && (referral.refusal_time(CallParty::Destination).is_some() || has_alert())
     }
 
     /// Returns the text for a phone that expects the patient at a hospital to which they no longer
@@ -102,7 +76,7 @@ impl State {
 
     /// Iterates over the unacknowledged patients that one alert announces: a referral's own, or
     /// all of its incident's for that ward. A text for each would bury the phone.
-    pub fn alerted_patients<'a>(
+    pub(super) fn alerted_patients<'a>(
         &'a self,
         id: ReferralId,
         referral: &'a Referral,
@@ -148,7 +122,7 @@ impl State {
         // Every phone gets its first attempt before any gets a second.
         let (_, kind, phone) = phones
             .into_iter()
-            .filter(|(_, phone)| phone.covers(bed.ward, referral.need.pathway))
+            .filter(|(_, phone)| phone.covers(Some(bed.ward), referral.need.pathway))
             .filter_map(|(kind, phone)| {
                 let is_same = |it: &OnCallPhone| it.number == phone.number;
                 let mut attempts = sent.clone();
@@ -161,39 +135,8 @@ impl State {
             bed: Some(bed),
             since: awaited.requested,
             phone: Some(phone.clone()),
+            urgency: None,
         })
-    }
-
-    fn regulator_phones<'a>(
-        &'a self,
-        referral: &'a Referral,
-    ) -> impl Iterator<Item = &'a OnCallPhone> {
-        self.open_centres()
-            .filter(|(_, centre)| {
-                self.case_facilities(referral).any(|it| it.clues.state() == centre.clues.state())
-            })
-            .flat_map(|(_, centre)| phones_of(centre))
-    }
-}
-
-fn phones_of(facility: &Facility) -> impl Iterator<Item = &OnCallPhone> {
-    facility.on_call().into_iter().flat_map(|on_call| &on_call.phones)
-}
-
-/// Whether a text is about the current request for an acknowledgement, or the current crew's link.
-fn is_current(referral: &Referral, text: &TransferText) -> bool {
-    let TextTopic { kind, bed, since, .. } = text.topic;
-    if kind.is_for_crew() {
-        return referral.crew().is_some_and(|crew| crew.issued == since);
-    }
-    bed == referral.expected_bed()
-        && referral.acknowledgement.is_some_and(|it| it.requested == since)
-}
-
-impl Referral {
-    /// Iterates over the texts about the current bed and the current crew's link, oldest first.
-    pub fn current_texts(&self) -> impl DoubleEndedIterator<Item = &TransferText> {
-        self.texts().iter().filter(|text| is_current(self, text))
     }
 }
 
@@ -204,31 +147,8 @@ fn due_crew_text(
     is_in_doubt: bool,
     now: Moment,
 ) -> Option<TextTopic> {
-    let sent: Vec<_> = referral.current_texts().filter(|it| it.topic.kind.is_for_crew()).collect();
-    let is_first = sent.iter().all(|text| text.topic.kind == TextKind::CrewLink);
-    let waited = now.seconds_since(referral.since);
-
-    let bed = referral.expected_bed();
-    let has_heard_of_bed = sent.iter().any(|text| text.topic.bed == bed);
-    let was_stopped = sent.last().is_some_and(|text| {
-        !matches!(text.topic.kind, TextKind::CrewLink | TextKind::CrewRedirect)
-    });
-    let kind = match bed {
-        _ if crew.phone.is_empty() => return None,
-        Some(_) if has_heard_of_bed && is_in_doubt => TextKind::CrewInDoubt,
-        Some(_) if has_heard_of_bed && was_stopped => TextKind::CrewResumed,
-        Some(bed) if bed == crew.known && is_first => TextKind::CrewLink,
-        Some(_) => TextKind::CrewRedirect,
-        // A crew that has handed the patient over has nothing to call off.
-        None if crew.called_off && crew.at_door.is_none() => TextKind::CrewCalledOff,
-        None if referral.awaits_bed() && waited >= NO_BED_TEXT_DELAY_SECONDS => TextKind::CrewNoBed,
-        None => return None,
-    };
-    let topic = TextTopic { kind, bed, since: crew.issued, phone: None };
-
-    // A doubt can arise or end at any time of a long journey.
-    let is_recent = matches!(kind, TextKind::CrewInDoubt | TextKind::CrewResumed)
-        || now.seconds_since(referral.since.max(crew.issued)) < TEXT_WINDOW_SECONDS;
-    let attempts: Vec<_> = sent.into_iter().rev().take_while(|text| text.topic == topic).collect();
-    (is_recent && may_attempt(&attempts, now)).then_some(topic)
+    let topic = crew::topic(referral, crew, is_in_doubt, now)?;
+    let is_due = crew::is_recent(referral, crew, topic.kind, now)
+        && may_attempt(&crew::attempts(referral, &topic), now);
+    is_due.then_some(topic)
 }
