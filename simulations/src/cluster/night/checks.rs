@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 /// The most texts that a phone may get in a minute, of all kinds together.
 const TEXTS_PER_MINUTE_MAX: usize = 6;
 
-/// Returns the cases of which somebody has yet to hear, each with the time since when they could.
+/// Returns the cases that have reached no phone yet, each with the time when its text became due.
 pub fn untold_cases(view: &View, delivered: &[Sms]) -> Vec<(ReferralId, Moment)> {
     let untold = view.regulated_referrals().flat_map(|(id, referral)| {
         let waits = [staff_wait(view, id, referral, delivered), crew_wait(id, referral, delivered)];

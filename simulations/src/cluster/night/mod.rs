@@ -1,4 +1,4 @@
-//! Checks that somebody hears of every emergency.
+//! Checks that every emergency reaches a phone.
 //!
 //! First the SMS `carriers` fail and recover, leaders lose power, and `staff` send patients and
 //! change shifts. Then one provider works, and the `checks` wait for every case to reach a phone.

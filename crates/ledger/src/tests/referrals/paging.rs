@@ -1,4 +1,4 @@
-//! The texts that cupo owes until somebody acts.
+//! The texts that cupo owes until staff act.
 
 use super::night::{CASE, CRUM, apply, assert_texts, at, night, send, start_command};
 use crate::model::{Provider, ReferralId, TextKind, TextRoute, TextStatus, TransferText};

@@ -11,7 +11,7 @@ use crate::model::{
 use crate::state::State;
 use alloc::vec::Vec;
 
-/// A patient for whom somebody must act.
+/// A patient for whom staff must act.
 #[derive(Clone, Copy)]
 struct Duty {
     /// The bed that nobody has acknowledged; `None` if there is no bed.
