@@ -14,16 +14,22 @@ const FIRST_LEADER = 3;
 /** Longer than the minute that a ward has for a red patient, and an election. */
 const TEXT_TIMEOUT_MS = 120_000;
 
+/** @param {Demo} demo @param {RegExp} pattern */
+async function waitForText(demo, pattern) {
+  for (const until = Date.now() + TEXT_TIMEOUT_MS; Date.now() < until; await sleep(200)) {
+    const text = (await demo.messages()).find((it) => pattern.test(it));
+    if (text) return text;
+  }
+  assert.fail(`no text matches ${pattern}: ${await demo.messages()}`);
+}
+
 /**
  * Waits for a text, and returns the path of its link.
  * @param {Demo} demo @param {RegExp} pattern
  */
 async function waitForLink(demo, pattern) {
-  for (const until = Date.now() + TEXT_TIMEOUT_MS; Date.now() < until; await sleep(200)) {
-    const text = (await demo.messages()).find((it) => pattern.test(it));
-    if (text) return text.match(/\/web\/\S+$/)?.[0] ?? assert.fail(text);
-  }
-  assert.fail(`no text matches ${pattern}: ${await demo.messages()}`);
+  const text = await waitForText(demo, pattern);
+  return text.match(/\/web\/\S+$/)?.[0] ?? assert.fail(text);
 }
 
 /**
@@ -128,7 +134,7 @@ export const regulationTasks = {
     await doctor.open(await waitForLink(demo, new RegExp(`/a/(?!${firstAlert.slice(7)})`)));
     await doctor.activate("Enterado");
     await regulator.expectUpdate("En camino");
-    await waitForLink(demo, /YA NO va a/);
+    await waitForText(demo, /YA NO va a/);
   },
 };
 
