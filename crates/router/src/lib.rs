@@ -56,3 +56,4 @@ pub use referrals::preferred::{
     plan_transfer,
 };
 pub use referrals::preview::Preview;
+pub use referrals::search::other_visits;

@@ -9,7 +9,7 @@
 use crate::limits::{DISPATCH_IDLE_FACTOR, DISPATCH_INTERVAL};
 use crate::node::Node;
 use crate::quarantine::Quarantine;
-use crate::routine::{schedule_routine_offer, skip_own_slots};
+use crate::routine::schedule_routine_offer;
 use ledger::model::{ReferralId, Stage};
 use ledger::operations::MakeOffers;
 use ledger::{Command, Operation, Outcome};
@@ -95,9 +95,7 @@ async fn plan(
                 let name = || format!("referrals/{}", id.0);
                 quarantine.run(id.0, name, || {
                     let mut offers = preview.plan(id)?;
-                    let referral = view.referral(id)?;
-                    skip_own_slots(&view, referral, &mut offers.offering, now);
-                    schedule_routine_offer(&view, referral, &mut offers.offering, now);
+                    schedule_routine_offer(&view, view.referral(id)?, &mut offers.offering, now);
                     Some(offers)
                 })
             };

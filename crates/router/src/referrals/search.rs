@@ -240,8 +240,21 @@ fn build_query(
         elapsed_seconds: u32::try_from(now.seconds_since(referral.requested)).unwrap_or(u32::MAX),
         origin: sending_facility(view, referral),
         queue_class: view.queue_class(referral),
+        busy: other_visits(view, referral),
         ..Query::new(referral.need, considered)
     }
+}
+
+/// Returns the slots that a referral's patient has apart from it, which its own must not overlap.
+#[must_use]
+pub fn other_visits(view: &View, referral: &Referral) -> Vec<Place> {
+    let Some(person) = referral.person else { return Vec::new() };
+
+    view.live_commitments_of_person(person)
+        .filter(|id| Some(*id) != referral.commitment)
+        .filter_map(|id| Some(view.commitment(id)?.place))
+        .filter(|place| matches!(place, Place::Slot(_)))
+        .collect()
 }
 
 /// Returns the services that declined a routine referral, sorted. A ward's beds change by the hour,

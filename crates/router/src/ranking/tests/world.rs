@@ -124,11 +124,15 @@ impl World {
     }
 
     pub fn book(&mut self, place: Place) {
+        self.book_for(place, None);
+    }
+
+    pub fn book_for(&mut self, place: Place, person: Option<PersonId>) {
         self.apply_ok(Operation::Hold(Hold {
             items: [HoldItem::new([place])].into(),
             terms: HoldOrBook::Book,
             arrival_seconds: 0,
-            person: None,
+            person,
             triage: None,
             request_consent: false,
             allow_conflict: None,

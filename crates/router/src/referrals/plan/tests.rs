@@ -6,8 +6,9 @@ use crate::{
     recompute_costs,
 };
 use ledger::model::{
-    AgeGroup, Author, Channel, ConsentRequestId, DeclineReason, FacilityId, PersonId, Place,
-    ReferralId, ReferralTimes, Role, Routing, ServiceKind, Stage, Triage,
+    AgeGroup, AgendaId, Author, Channel, ConsentRequestId, DeclineReason, FacilityId, Need,
+    NeedKind, PersonId, Place, ReferralId, ReferralTimes, Role, Routing, ServiceKind, SlotId,
+    Specialty, Stage, Triage,
 };
 use ledger::operations::{
     AnswerConsentRequest, AnswerOffer, ConfirmCapacity, ConsentAnswer, InitialOffering, MakeOffers,
@@ -38,7 +39,16 @@ impl World {
         known_at: Option<FacilityId>,
         person: Option<PersonId>,
     ) -> ReferralId {
-        let need = need(bed(AgeGroup::Any, false, false));
+        self.refer_for(need(bed(AgeGroup::Any, false, false)), triage, known_at, person)
+    }
+
+    fn refer_for(
+        &mut self,
+        need: Need,
+        triage: Triage,
+        known_at: Option<FacilityId>,
+        person: Option<PersonId>,
+    ) -> ReferralId {
         let number = self.ledger.referral_count();
         self.apply_as(
             Role::Desk,
@@ -351,6 +361,26 @@ fn known_facility_is_preferred_except_in_an_emergency() {
     }
     assert_first_ranked_ward(Triage::Green, 1);
     assert_first_ranked_ward(Triage::Red, 0);
+}
+
+#[test]
+fn slot_that_overlaps_another_visit_of_the_patient_is_not_offered() {
+    let slot = |agenda, index| Place::Slot(SlotId { agenda: AgendaId(agenda), index });
+
+    for (slot_count, expected) in [(1, vec![]), (2, vec![slot(1, 1)])] {
+        let mut world = World::new();
+        for specialty in [Specialty(9), Specialty(8)] {
+            let service = world.facility(1, ServiceKind::Outpatient(specialty), "IMB");
+            world.agenda(service, slot_count);
+        }
+        let person = Some(world.person());
+        world.book_for(slot(0, 0), person);
+
+        let (earliest, latest) = (world.now, world.now.plus_seconds(86_400));
+        let kind = NeedKind::Slot { specialty: Specialty(8), remote: false, earliest, latest };
+        let id = world.refer_for(need(kind), Triage::Green, None, person);
+        assert_eq!(world.plan_and_apply(id).candidates, expected);
+    }
 }
 
 #[test]
