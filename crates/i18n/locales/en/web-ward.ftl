@@ -140,7 +140,7 @@ web-ward-evacuation = Hospital evacuation
 web-ward-see-wristbands = See wristbands
 web-ward-overflow = We cannot take them all
 web-ward-overflow-question = How many can you take?
-web-ward-overflow-effect = Another bed is sought for the others at once, and the incident's coordinator sees the change.
+web-ward-overflow-effect = Another bed is sought for the others at once, and the incident's coordinator sees the change. Without the suspension, cupo may assign them to this hospital again.
 web-ward-overflow-assigned = { $count ->
     [one] You were assigned { $count } patient who has not left
    *[other] You were assigned { $count } patients who have not left
@@ -148,7 +148,7 @@ web-ward-overflow-assigned = { $count ->
 web-ward-overflow-confirm = Find the others another bed
 web-ward-overflow-bad-count = In each row, enter how many patients you can take, or 0 for none.
 web-ward-overflow-none = None of this hospital's patients is still on site.
-web-ward-overflow-suspend = If we give any back, suspend emergency, critical and general beds for one hour, also for other transfers
+web-ward-overflow-suspend = Suspend emergency, critical and general beds for one hour, also for other transfers
 web-ward-triage = Triage
 web-ward-coming = Coming
 web-ward-first-in = First in

@@ -136,7 +136,7 @@ web-ward-evacuation = Evacuación de un hospital
 web-ward-see-wristbands = Ver pulseras
 web-ward-overflow = No podemos recibir a todos
 web-ward-overflow-question = ¿A cuántos pueden recibir?
-web-ward-overflow-effect = A los demás se les busca otra cama de inmediato, y quien coordina el incidente ve el cambio.
+web-ward-overflow-effect = A los demás se les busca otra cama de inmediato, y quien coordina el incidente ve el cambio. Sin la suspensión, cupo puede asignarlos de nuevo a este hospital.
 web-ward-overflow-assigned = { $count ->
     [one] Les asignaron { $count } paciente que no ha salido
    *[other] Les asignaron { $count } pacientes que no han salido
@@ -144,7 +144,7 @@ web-ward-overflow-assigned = { $count ->
 web-ward-overflow-confirm = Buscar otra cama a los demás
 web-ward-overflow-bad-count = Escribe en cada renglón a cuántos pacientes pueden recibir; 0 si a ninguno.
 web-ward-overflow-none = Ningún paciente asignado a este hospital sigue en el sitio.
-web-ward-overflow-suspend = Si no recibimos a todos, suspender una hora urgencias, terapia y hospitalización, también para otros traslados
+web-ward-overflow-suspend = Suspender una hora urgencias, terapia y hospitalización, también para otros traslados
 web-ward-triage = Triage
 web-ward-coming = Vienen
 web-ward-first-in = Primero en

@@ -52,7 +52,7 @@ impl DeclineCasualties {
         let declined: Vec<_> =
             self.groups.iter().flat_map(|group| self.excess(state, group)).collect();
         let mut wards = BTreeSet::new();
-        if self.suspend && !declined.is_empty() {
+        if self.suspend {
             let services = facility.services.iter().map(|(_, service)| *service);
             wards.extend(services.filter(|service| takes_casualties(state, *service)));
             wards.extend(declined.iter().map(|bed| bed.ward));
