@@ -35,7 +35,7 @@ const FAULT_SECONDS: u64 = 130;
 /// The results of a night.
 #[derive(Clone, Debug, Default)]
 pub struct NightResult {
-    /// The number of referrals that a text told somebody of.
+    /// The number of referrals whose alert reached a phone.
     pub told_count: usize,
     /// The number of texts that reached a phone.
     pub text_count: usize,

@@ -58,7 +58,7 @@ fn start_shift(facility: FacilityId, shift: u32) -> Operation {
     Operation::PutOnCall(PutOnCall { facility, on_call, expected: None })
 }
 
-/// Generates what somebody does next, if anything.
+/// Generates the staff's next action, if any.
 pub fn act(view: &View, rng: &mut ChaCha8Rng) -> Option<Command> {
     let cases: Vec<_> = view.regulated_referrals().collect();
     let operation = match rng.random_range(0..40) {

@@ -106,7 +106,7 @@ pub enum TextKind {
     CrewResumed = 8,
     /// It tells an on-call phone that the patient is no longer coming.
     StandDown = 9,
-    /// It tells the sender what a regulation centre is told.
+    /// A regulation centre's alert, sent to the sender's on-call phone.
     #[level(PersistentAlerts)]
     Sender = 10,
 }

@@ -80,7 +80,7 @@ fn journey_of_level_12_goes_on_after_the_upgrade() {
 }
 
 #[test]
-fn change_by_somebody_who_saw_an_earlier_state_is_rejected() {
+fn change_with_an_outdated_etag_is_rejected() {
     let changes =
         ["d1 redirect 0 OCIMS000015/icu", "d1 triage 0 triage=orange", "d0 crew 0 at-door bed=0"];
     for change in changes {
