@@ -111,7 +111,7 @@ export const decisionTasks = {
 
     const suspension = { reason: "SUSPENSION_REASON_EQUIPMENT", duration: "600s" };
     await demo.call("operator", `${hospital}:suspend`, suspension);
-    if (fixture.script) await desk.expectUpdate("La recomendación cambió");
+    if (fixture.script) await desk.page.getByText("el destino actual cambió").waitFor();
     else await desk.page.reload();
     assert.ok(!(await sendAsRecommended(fixture)).startsWith(hospital));
     await closeReferral(desk);

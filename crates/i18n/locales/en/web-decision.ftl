@@ -76,4 +76,4 @@ web-decision-suspended = Suspended { $capabilities }
 web-decision-outside-hours = Outside the hours of { $capabilities }
 web-decision-undeclared = Not known to have { $capabilities }
 web-decision-until = { $text } until { $time }
-web-decision-changed = The recommendation has changed: the earlier hospital is no longer the best, or has stopped receiving patients. Check it before you send.
+web-decision-changed = The recommendation or the current destination has changed. Check the page before you send.

@@ -76,4 +76,4 @@ web-decision-suspended = Suspendió { $capabilities }
 web-decision-outside-hours = Fuera del horario de { $capabilities }
 web-decision-undeclared = No se sabe si cuenta con { $capabilities }
 web-decision-until = { $text } hasta { $time }
-web-decision-changed = La recomendación cambió: el hospital anterior ya no es la mejor opción o dejó de recibir pacientes. Revísala antes de enviar.
+web-decision-changed = La recomendación o el destino actual cambió. Revisa la página antes de enviar.

@@ -64,8 +64,10 @@ async fn take_place(context: &RequestContext<'_>) -> PageResult {
         return match crate::referrals::redirect(context, item.id, &place).await {
             Ok(_) => finish(context, &case_need, &item.name, query, true).await,
             Err(failure) if failure.reason() == Some(ErrorReason::ReferralMoved) => {
-                let query = query.with("moved", 1).with("chosen", &place);
-                let query = query.with("tier", context.fields.text("tier"));
+                let query = query
+                    .with("moved", 1)
+                    .with("chosen", &place)
+                    .with("tier", context.fields.text("tier"));
                 layout::redirect(&query.to_url("referral"))
             }
             Err(failure) => Err(failure),

@@ -22,9 +22,10 @@ impl Results<'_> {
         let is_stabilising_listed = listed.any(|ward| Some(&ward.service) == stabilising);
 
         let recommended = found.candidates.first().map_or("", |best| &best.service);
+        let booked = request.booked_ward().map_or("", String::as_str);
 
-        // The clerk may be reading it, so it changes only with its recommendation, and says so.
-        Ok(html! { div.contents id="decision" data-live data-key=(recommended) {
+        // The clerk may be reading it, so it changes only with one of those wards, and says so.
+        Ok(html! { div.contents id="decision" data-live data-key={ (recommended) " " (booked) } {
             div data-changed hidden tabindex="-1" {
                 (Notice::warning(t!(context, "web-decision-changed")))
             }
