@@ -197,6 +197,8 @@ impl History {
                 Some(clock(time))
             } else if stage <= reached {
                 stage_start(&self.events, stage).and_then(time_of).map(clock)
+            } else if let (Stage::Arrived, Some(time)) = (stage, coordination::door_time(item)) {
+                Some(t!(context, "web-transfer-crew-at-door", time = clock(time)))
             } else if let (Stage::Arrived, Some(time)) = (stage, item.announced_time) {
                 Some(t!(context, "web-referral-step-expected", time = clock(time)))
             } else {

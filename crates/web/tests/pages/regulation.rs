@@ -104,6 +104,7 @@ fn regulator_records_a_call_and_redirects_and_the_crew_confirms() {
     sara.click("Anotar llamada").click_in("CALL_PARTY_DESTINATION", "Confirmó").shows("En camino");
     crew.click("Llegamos").click("Todavía no llegamos").click("Llegamos");
     sara.open("").shows("En la puerta");
+    desk.open(&format!("referral?id={id}")).shows("Llegada En la puerta desde las");
     sara.clone().open(&format!("regulation-redirect?id={id}")).shows("ya está en la puerta");
     world.staff(Role::Facility, FOREIGN).shows("Ambulancia en la puerta");
 
