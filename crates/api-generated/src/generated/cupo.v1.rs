@@ -1598,6 +1598,8 @@ pub struct Commitment {
     pub attending_time: ::core::option::Option<::prost_types::Timestamp>,
     #[prost(string, tag = "30")]
     pub referral: ::prost::alloc::string::String,
+    #[prost(string, tag = "89")]
+    pub wristband: ::prost::alloc::string::String,
     #[prost(enumeration = "Modality", tag = "26")]
     pub modality: i32,
     #[prost(uint32, tag = "27")]

@@ -1,6 +1,6 @@
 //! Conversion of holds and bookings to messages.
 
-use crate::convert::request;
+use crate::convert::{referral_message, request};
 use crate::free_text::{Decryptor, reveal};
 use crate::input::{FieldError, Problem};
 use crate::{names, time, v1};
@@ -72,6 +72,7 @@ pub fn message(
     let has_come = matches!(commitment.status, Status::Arrived | Status::Ended(Ending::Fulfilled));
     let from = extras.transferred_from;
     let successor = extras.successor;
+    let referral = commitment.referral().and_then(|id| view.referral(id));
     let study = view.study_of(id);
     let window = if study.is_some() { view.result_window(id) } else { Default::default() };
     let modality = modality_and_contact(view, id).map(|(modality, _)| modality);
@@ -96,6 +97,7 @@ pub fn message(
         off_grid: flags.promised.is_some(),
         import_number: flags.import.unwrap_or(0),
         referral: commitment.referral().map(names::referral_name).unwrap_or_default(),
+        wristband: referral.and_then(referral_message::wristband).unwrap_or_default(),
         fencing: commitment.fencing.0,
         // An ended commitment stores its end time in `deadline`.
         deadline_time: live.then(|| time::timestamp(commitment.deadline)).flatten(),

@@ -108,7 +108,7 @@ pub fn summary_message(view: &View, id: ReferralId, referral: &Referral) -> v1::
         etag: etag(referral),
         treatment: referral.treatment().map(pathway::treatment_message),
         incident: member.map(|it| names::numbered_name(it.incident.id)).unwrap_or_default(),
-        wristband: member.map(|it| names::wristband(it.incident.id, it.number)).unwrap_or_default(),
+        wristband: wristband(referral).unwrap_or_default(),
         needs_onset: referral.awaits_bed() && referral.need.lacks_onset(),
         routine: referral.is_routine(),
         question_open: view.has_open_question(referral),
@@ -388,4 +388,10 @@ pub fn decision_row(view: &View, row: &RankedCandidate) -> v1::DecisionRow {
         cost: None,
         treatment: None,
     }
+}
+
+/// Returns the wristband of an incident's patient.
+pub(super) fn wristband(referral: &Referral) -> Option<String> {
+    let member = referral.member.as_deref()?;
+    Some(names::wristband(member.incident.id, member.number))
 }

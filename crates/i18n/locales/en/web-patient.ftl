@@ -97,3 +97,4 @@ web-patient-next-step = Next step
 web-patient-next-rebook = A study or its consultation needs another time
 web-patient-next-result = A result has arrived and needs review
 web-patient-sex-invalid = The sex is not one of the options. Choose it from the list, or leave it empty.
+web-patient-matching-referral = A referral to this facility has that number:

@@ -96,3 +96,4 @@ web-patient-next-step = Siguiente paso
 web-patient-next-rebook = Un estudio o su consulta necesita otro horario
 web-patient-next-result = Llegó un resultado que falta revisar
 web-patient-sex-invalid = El sexo no es una de las opciones. Elígelo de la lista o déjalo en blanco.
+web-patient-matching-referral = Una referencia a esta unidad tiene ese número:

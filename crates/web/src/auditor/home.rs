@@ -4,6 +4,7 @@ use super::{filter, reports};
 use crate::components::page::Page;
 use crate::components::{card, events, layout};
 use crate::limits::AUDIT_OVERVIEW_ROWS;
+use crate::referrals::typed::CaseNumber;
 use crate::request::calls::person_reference;
 use crate::request::cases::Case;
 use crate::request::context::RequestContext;
@@ -88,7 +89,7 @@ async fn resolve_query(context: &RequestContext<'_>, query: &str) -> Result<Stri
     let normalized = query.trim().to_lowercase();
     if let Ok(id) = values::parse_commitment_id(normalized.trim_start_matches("folio ")) {
         return Ok(crate::components::booking::url(id));
-    } else if let Some(id) = crate::referrals::typed_number(query) {
+    } else if let Some(CaseNumber::Referral(id)) = CaseNumber::read(query) {
         return Ok(crate::referrals::url(id));
     } else if let Ok(clues) = values::parse_clues(query.trim()) {
         return Ok(with("facility", clues).to_url("journal"));

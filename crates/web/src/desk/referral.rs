@@ -15,10 +15,7 @@ pub use crate::referrals::{fetch, fetch_referral, url};
 /// Returns a referral's number, after its wristband if it has one.
 pub fn number(context: &RequestContext<'_>, item: &v1::Referral) -> String {
     let number = t!(context, "web-desk-referral-id", id = item.id);
-    if item.wristband.is_empty() {
-        return number;
-    }
-    format!("{} {} · {number}", t!(context, "incident-wristband"), item.wristband)
+    crate::referrals::with_wristband(context, number, &item.wristband)
 }
 
 /// Returns whether an offer needs the patient's consent.

@@ -4,7 +4,8 @@ use super::{case, patient, referral, worklists};
 use crate::components::booking::{self, BookingView};
 use crate::components::layout;
 use crate::incidents;
-use crate::referrals::{self, assignment};
+use crate::referrals::assignment;
+use crate::referrals::typed::CaseNumber;
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult, Required};
@@ -16,54 +17,15 @@ use i18n::t;
 use input::values::wristband::Wristband;
 use maud::html;
 
-/// What the clerk typed.
-#[derive(Debug, PartialEq, Eq)]
-enum Query {
-    Referral(u64),
-    Booking(u64),
-    /// A referral number. If the desk cannot read a referral with that number, it is tried as a
-    /// booking number.
-    Number(u64),
-    Wristband(Wristband),
-    Name,
-    Identifier,
-}
-
-impl Query {
-    fn read(typed: &str) -> Self {
-        if let Some(id) = referrals::typed_number(typed) {
-            return Self::Referral(id);
-        }
-
-        let typed = typed.to_lowercase();
-        let Some(digit) = typed.find(|letter: char| letter.is_ascii_digit()) else {
-            return if typed.is_empty() { Self::Identifier } else { Self::Name };
-        };
-        let (word, number) = typed.split_at(digit);
-        match (word.trim_end_matches([' ', '.', ':', '#']), number.parse()) {
-            ("", Ok(id)) => Self::Number(id),
-            ("folio" | "booking", Ok(id)) => Self::Booking(id),
-            ("" | "pulsera" | "wristband", Err(_)) => {
-                Wristband::parse(number).map_or(Self::Identifier, Self::Wristband)
-            }
-            _ => Self::Identifier,
-        }
-    }
-}
-
 /// Opens what the clerk typed, or shows the matches or the error on the home page.
 pub async fn submit(context: &RequestContext<'_>) -> PageResult {
     let typed = context.fields.text("card").trim();
-    let opened = match Query::read(if context.fields.has("unknown") { "" } else { typed }) {
-        Query::Identifier => Box::pin(case::open(context)).await,
-        Query::Name => Box::pin(find_by_name(context, typed)).await,
-        Query::Wristband(wristband) => Box::pin(open_wristband(context, wristband)).await,
-        Query::Referral(id) => open_referral(context, id).await,
-        Query::Booking(id) => open_booking(context, id).await,
-        Query::Number(id) => match open_referral(context, id).await {
-            Err(failure) if !failure.is_retryable() => open_booking(context, id).await,
-            opened => opened,
-        },
+    let is_name = !typed.is_empty() && !typed.contains(|it: char| it.is_ascii_digit());
+    let opened = match CaseNumber::read(typed) {
+        _ if context.fields.has("unknown") => Box::pin(case::open(context)).await,
+        None if is_name => Box::pin(find_by_name(context, typed)).await,
+        None => Box::pin(case::open(context)).await,
+        Some(number) => Box::pin(open_case(context, number)).await,
     };
     match opened {
         Err(failure) => Box::pin(worklists::home_with_error(context, &failure)).await,
@@ -71,14 +33,25 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
     }
 }
 
-async fn open_referral(context: &RequestContext<'_>, id: u64) -> PageResult {
-    match referral::fetch(context, id).await {
-        Ok(_) => layout::redirect(&referral::url(id)),
-        Err(_) if context.is_regulator() && is_on_console(context, id).await? => {
-            layout::redirect(&assignment::case_url(id))
-        }
-        Err(failure) => Err(not_found(context, failure, id)),
+async fn open_case(context: &RequestContext<'_>, number: CaseNumber) -> PageResult {
+    match number {
+        CaseNumber::Wristband(wristband) => open_wristband(context, wristband).await,
+        CaseNumber::Referral(id) => open_referral(context, id).await,
+        CaseNumber::Booking(id) => open_booking(context, id).await,
+        CaseNumber::Bare(id) => match open_referral(context, id).await {
+            Err(failure) if !failure.is_retryable() => open_booking(context, id).await,
+            opened => opened,
+        },
     }
+}
+
+async fn open_referral(context: &RequestContext<'_>, id: u64) -> PageResult {
+    if context.is_regulator() && is_on_console(context, id).await? {
+        return layout::redirect(&assignment::case_url(id));
+    }
+
+    referral::fetch(context, id).await.map_err(|failure| not_found(context, failure, id))?;
+    layout::redirect(&referral::url(id))
 }
 
 /// Whether a referral is one of the cases of the regulator's state.
@@ -181,28 +154,4 @@ fn match_row(
         (patient::open_case_button(&entry.person, Fields::default(),
             t!(context, "web-desk-open-patient")))
     }))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn query_is_classified_by_its_shape() {
-        for (typed, expected) in [
-            ("17", Query::Number(17)),
-            ("Folio 17", Query::Booking(17)),
-            ("folio17", Query::Booking(17)),
-            ("Referencia 0", Query::Referral(0)),
-            ("ref. 4", Query::Referral(4)),
-            ("73-003", Query::Wristband(Wristband::parse("73-003").unwrap())),
-            ("Pulsera 73-3", Query::Wristband(Wristband::parse("73-003").unwrap())),
-            ("María Ejemplo", Query::Name),
-            ("XEXA400101HDFBBB01", Query::Identifier),
-            ("99999999999999999999999", Query::Identifier),
-            ("", Query::Identifier),
-        ] {
-            assert_eq!(Query::read(typed), expected, "{typed}");
-        }
-    }
 }

@@ -6,7 +6,7 @@ use super::{add, board_url, departures, patient_url, progress, title};
 use crate::components::layout;
 use crate::components::page::Page;
 use crate::limits::INCIDENT_ROWS_MAX;
-use crate::referrals;
+use crate::referrals::typed::CaseNumber;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageResult, Required};
 use crate::request::fields::{Fields, with};
@@ -15,7 +15,6 @@ use api::Order as _;
 use api::names::{Name, NameField};
 use api::v1;
 use i18n::t;
-use input::values::wristband::Wristband;
 use maud::{Html, html};
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -168,9 +167,12 @@ fn totals(context: &RequestContext<'_>, patients: &[v1::IncidentPatient]) -> Car
 fn render_patients(context: &RequestContext<'_>, query: &Query, board: &Distribution) -> Html {
     let mut patients: Vec<_> = board.patients.iter().collect();
     if let Some(typed) = query.wristband.as_deref().map(str::trim) {
-        let wanted = Wristband::parse(typed).map_or_else(|_| typed.to_owned(), |it| it.label);
-        let named = referrals::typed_number(typed).map_or(wanted.clone(), |id| id.to_string());
-        patients.retain(|it| it.wristband.ends_with(&wanted) || it.referral.id() == named);
+        let number = CaseNumber::read(typed);
+        patients.retain(|it| match &number {
+            Some(CaseNumber::Wristband(wristband)) => it.wristband == wristband.label,
+            Some(CaseNumber::Referral(id)) => it.referral.number() == Some(*id),
+            _ => it.wristband.ends_with(typed) || it.referral.id() == typed,
+        });
     }
     patients
         .order_by_key(|it| (Phase::of(it).max(Phase::InTransit), patient::has_died(it), it.triage));

@@ -14,6 +14,7 @@ pub mod pathway_answers;
 pub mod receiver_consent;
 pub mod send;
 pub mod status;
+pub mod typed;
 pub mod ward_fit;
 pub mod worklist;
 
@@ -55,12 +56,12 @@ pub fn url(id: impl std::fmt::Display) -> String {
     with("id", id).to_url("referral")
 }
 
-/// Returns the number in a search such as `Referencia 184`.
-pub fn typed_number(typed: &str) -> Option<u64> {
-    let (word, number) = typed.trim().split_at(typed.trim().find(|it: char| it.is_ascii_digit())?);
-    let word = word.trim_end_matches([' ', '.', ':', '#']).to_lowercase();
-    let words = ["referencia", "referral", "ref", "traslado", "transfer"];
-    number.parse().ok().filter(|_| words.contains(&word.as_str()))
+/// Puts a patient's wristband, if they have one, before their case's number.
+pub fn with_wristband(context: &RequestContext<'_>, number: String, wristband: &str) -> String {
+    if wristband.is_empty() {
+        return number;
+    }
+    format!("{} {wristband} · {number}", t!(context, "incident-wristband"))
 }
 
 /// Fetches the referral in the `id` field.
@@ -74,6 +75,23 @@ pub async fn fetch(context: &RequestContext<'_>, id: u64) -> Result<v1::Referral
     let consistency = linearizable();
     let response = rpc!(context, Referrals.get_referral(GetReferralRequest { name, consistency }))?;
     response.referral.required("referral")
+}
+
+/// Fetches the referrals that have an unanswered offer or a place at the caller's facility.
+pub async fn fetch_incoming(
+    context: &RequestContext<'_>,
+    consistency: Option<v1::Consistency>,
+) -> Result<Vec<v1::Referral>, PageError> {
+    Ok(rpc_list!(
+        context,
+        Referrals
+            .list_referrals(ListReferralsRequest {
+                asked: context.caller.facility.clone(),
+                without_people: true,
+                consistency,
+            })
+            .referrals
+    ))
 }
 
 /// Returns the fields of a form that calls [`redirect`], unless the referral changes first.

@@ -73,7 +73,7 @@ pub async fn page(context: &RequestContext<'_>) -> PageResult {
 
 /// Renders the hospital's status, under the alerts that the user may see.
 pub async fn status_page(context: &RequestContext<'_>) -> PageResult {
-    let referrals = none_if_forbidden(cases::fetch_referrals(context, None).await)?;
+    let referrals = none_if_forbidden(referrals::fetch_incoming(context, None).await)?;
     let mut alerts = html! {};
 
     if referrals.iter().flatten().any(|it| awaited(it).is_some())
@@ -137,14 +137,18 @@ pub fn render_call(context: &RequestContext<'_>, cases: &Cases) -> Html {
 fn render_just_called_off(context: &RequestContext<'_>, cases: &Cases) -> Html {
     let is_new = |time| context.now.seconds_since(datetime::moment(time)) < BANNER_SECONDS;
     let newest = cases.called_off.iter().filter(|bed| bed.end_time.is_some_and(is_new));
-    let numbers: Vec<_> =
-        newest.map(|bed| cases::case_number(context, &bed.referral, bed.id)).collect();
+    let numbers: Vec<_> = newest.map(|bed| called_off_number(context, bed)).collect();
 
     html! { div id="just-called-off" aria-live="polite" data-live { @if !numbers.is_empty() {
         (Notice::warning(html! {
             a href="#called-off" { (t!(context, "web-ward-called-off")) } ": " (numbers.join(", "))
         }))
     } } }
+}
+
+fn called_off_number(context: &RequestContext<'_>, bed: &v1::Commitment) -> String {
+    let number = cases::case_number(context, &bed.referral, bed.id);
+    referrals::with_wristband(context, number, &bed.wristband)
 }
 
 /// Lists the patients who are no longer coming, without the personal details that the facility no
@@ -159,7 +163,7 @@ pub fn render_called_off(context: &RequestContext<'_>, cases: &Cases) -> Html {
             t!(context, "web-ward-called-off-cancelled", booked, ended)
         };
         let ward = context.service_label(&cases.facility, &bed.service);
-        Some(Item::new(cases::case_number(context, &bed.referral, bed.id)).meta(&[&ward, &reason]))
+        Some(Item::new(called_off_number(context, bed)).meta(&[&ward, &reason]))
     };
 
     let rows: Vec<_> = cases.called_off.iter().filter_map(row).collect();

@@ -2,7 +2,7 @@
 
 use super::Bookings;
 use crate::components::datetime;
-use crate::referrals::coordination;
+use crate::referrals::{self, coordination};
 use crate::request::context::RequestContext;
 use crate::request::error::PageError;
 use api::Order as _;
@@ -42,7 +42,7 @@ impl Cases {
                 .offers
         );
         let bookings = super::fetch_active_bookings(context, consistency).await?;
-        let referrals = fetch_referrals(context, consistency).await?;
+        let referrals = referrals::fetch_incoming(context, consistency).await?;
         let called_off = Bookings::CalledOff.fetch(context, consistency).await?;
         Ok(Self { called_off, referrals, ..Self::new(facility, offers, bookings) })
     }
@@ -96,23 +96,6 @@ impl Cases {
     }
 }
 
-/// Fetches the referrals that have an unanswered offer or a place at the caller's facility.
-pub async fn fetch_referrals(
-    context: &RequestContext<'_>,
-    consistency: Option<v1::Consistency>,
-) -> Result<Vec<v1::Referral>, PageError> {
-    Ok(rpc_list!(
-        context,
-        Referrals
-            .list_referrals(ListReferralsRequest {
-                asked: context.caller.facility.clone(),
-                without_people: true,
-                consistency,
-            })
-            .referrals
-    ))
-}
-
 /// Returns the number by which staff refer to a patient's case: the referral's ID or, without a
 /// referral, the booking's ID.
 pub fn case_number(context: &RequestContext<'_>, referral: &str, booking: u64) -> String {
@@ -127,7 +110,7 @@ pub fn case_link(context: &RequestContext<'_>, referral: &str, booking: u64) -> 
     let number = html! { strong { (case_number(context, referral, booking)) } };
     match referral.id() {
         "" => number,
-        id => html! { a href=(crate::referrals::url(id)) { (number) } },
+        id => html! { a href=(referrals::url(id)) { (number) } },
     }
 }
 

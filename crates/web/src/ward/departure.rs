@@ -2,8 +2,8 @@
 //! After a transfer is requested or a death recorded, the bed stays occupied until the discharge.
 
 use super::patient::{self, Patient};
+use super::patients;
 use super::record::{self, BookingAction};
-use super::{cases, patients};
 use crate::components::layout;
 use crate::components::page::Page;
 use crate::referrals::send::{Attempt, Draft};
@@ -34,7 +34,7 @@ impl Stay {
     async fn fetch(context: &RequestContext<'_>) -> Result<Self, PageError> {
         let (bed, _) = record::fetch_booking(context).await?;
         let facility = context.facility(&bed.service).await?;
-        let referrals = cases::fetch_referrals(context, None).await?;
+        let referrals = referrals::fetch_incoming(context, None).await?;
         let records = vec![(referrals.iter().find(|it| it.name == bed.referral), Some(&bed))];
         let patient = patient::fetch_all(context, records).await?.pop().required("patient")?;
         Ok(Self { bed, facility, patient, transfers: None })

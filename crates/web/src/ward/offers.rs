@@ -8,7 +8,7 @@ use super::{inbox, notice};
 use crate::components::patients::boxed_reason;
 use crate::components::tabs::{self, Tab};
 use crate::components::{datetime, layout, pathway, places};
-use crate::referrals::ward_fit;
+use crate::referrals::{self, ward_fit};
 use crate::request::calls::linearizable;
 use crate::request::context::RequestContext;
 use crate::request::error::{PageError, PageResult};
@@ -195,7 +195,7 @@ pub async fn answer(context: &RequestContext<'_>) -> PageResult {
     }
 
     let facility = context.own_facility().await?.name;
-    let referrals = cases::fetch_referrals(context, linearizable()).await?;
+    let referrals = referrals::fetch_incoming(context, linearizable()).await?;
     let Some(referral) = referrals.into_iter().find(|referral| referral.id == id) else {
         return layout::redirect(&with("answer", "over").with("referral", id).to_url(HOME));
     };

@@ -1,6 +1,6 @@
 //! Incidents, as their coordinator and a receiving ward see them.
 
-use crate::support::{NEIGHBOUR, OWN, User, WARD, World};
+use crate::support::{FOREIGN, NEIGHBOUR, OWN, User, WARD, World};
 use ledger::model::Role;
 use serde_json::{Value, json};
 
@@ -93,11 +93,43 @@ fn hospital_gives_back_the_patients_that_it_cannot_take() {
     ward.click("Buscar otra cama a los demás").shows("1 paciente ya salió y conserva su cama");
     assert_eq!(sent_to_neighbour(&world, &id), sent[..2]);
     ward.shows("Vienen 2 pacientes").shows("sin cupo");
+    let declined = world.referral(&sent[2]);
+    ward.shows("Ya no vienen").shows(declined["wristband"].as_str().unwrap());
     assert!(world.referral(&sent[0])["alert"].is_null());
 
     desk.open("").reload_until("Revisar el destino");
     desk.fill("red", "9").fill("bed", "cama").click_in("add", "Agregar y asignar");
     assert_eq!(sent_to_neighbour(&world, &id), sent[..2]);
+}
+
+#[test]
+fn hospital_that_keeps_every_patient_can_still_stop_further_ones() {
+    let world = World::start();
+    let mut desk = world.staff(Role::Desk, OWN);
+    let id = open_incident(&mut desk, &[("yellow", "2")]);
+    let sent = sent_to_neighbour(&world, &id);
+
+    let mut ward = world.staff(Role::Facility, NEIGHBOUR);
+    ward.click("No podemos recibir a todos").click("Buscar otra cama").shows("sin cupo");
+
+    desk.fill("red", "9").fill("bed", "cama").click_in("add", "Agregar y asignar");
+    assert_eq!(sent_to_neighbour(&world, &id), sent);
+}
+
+#[test]
+fn ward_finds_a_casualty_by_wristband_or_number() {
+    let world = World::start();
+    let id = open_incident(&mut world.staff(Role::Desk, OWN), &[("yellow", "2")]);
+    let number = &sent_to_neighbour(&world, &id)[0];
+    let referral = world.referral(number);
+    let wristband = referral["wristband"].as_str().unwrap();
+
+    for typed in [wristband, &format!("pulsera {wristband}"), number] {
+        let mut ward = world.staff(Role::Facility, NEIGHBOUR);
+        ward.open("find").enter("query", typed).click(&format!("Pulsera {wristband}"));
+        assert_eq!(&ward.query("id"), number, "{typed}");
+    }
+    world.staff(Role::Facility, FOREIGN).open("find").enter("query", number).hides("Pulsera");
 }
 
 #[test]

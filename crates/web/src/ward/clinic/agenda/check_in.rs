@@ -5,6 +5,7 @@ use super::{Agenda, Panel, columns, visit};
 use crate::components::{card, patients, places, tabs};
 use crate::limits::ROWS_MAX;
 use crate::referrals;
+use crate::referrals::typed::CaseNumber;
 use crate::request::calls::{linearizable, person_reference};
 use crate::request::error::PageError;
 use crate::request::fields::{Fields, Flag};
@@ -90,7 +91,7 @@ pub(super) fn form(agenda: &Agenda<'_>, panel: &Panel) -> Html {
 
 /// Handles what the clerk typed or scanned.
 pub(super) async fn panel(agenda: &Agenda<'_>) -> Result<Panel, PageError> {
-    if let Some(id) = referrals::typed_number(agenda.context.fields.text("card")) {
+    if let Some(CaseNumber::Referral(id)) = CaseNumber::read(agenda.context.fields.text("card")) {
         return Ok(Panel::Redirect(referrals::url(id)));
     }
 
