@@ -143,6 +143,7 @@ export async function visitNight({ visit }) {
   const user = await visit();
   await user.open("/");
   await user.activate("Regulador");
+  await user.expectText("Casos abiertos");
   await user.reloadUntil(
     /Casos abiertos (1[6-9]|[2-9]\d).*Ambulancia 12/,
     "regulator-list",
