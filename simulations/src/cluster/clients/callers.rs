@@ -3,7 +3,7 @@
 
 use super::desk::ClientContext;
 use crate::cluster::counters::CallResult;
-use ledger::model::Author;
+use ledger::model::{Author, CallerContext, PersonId};
 use ledger::{Command, Operation, View};
 use rand::RngExt;
 use rand_chacha::ChaCha8Rng;
@@ -33,9 +33,12 @@ impl CallerGroup {
             tokio::time::sleep(Duration::from_millis(pause)).await;
             let Some((_, replica)) = context.mesh.random_node(&mut rng) else { continue };
             // Generate the operation from this node's view of the ledger, which may be stale.
-            let Some((author, operation)) = (self.generate)(&replica.view(), &mut rng) else {
-                continue;
-            };
+            let view = replica.view();
+            let Some((author, operation)) = (self.generate)(&view, &mut rng) else { continue };
+            let caller =
+                CallerContext { person: deciding_person(&view, &operation), ..CallerContext::NONE };
+            drop(view);
+
             let Some((node, replica)) = context.mesh.random_node(&mut rng) else { continue };
             let ClientContext { recorder, trace, mesh, .. } = &context;
             let number = recorder.record_request(
@@ -44,8 +47,11 @@ impl CallerGroup {
                 operation.clone(),
                 trace.elapsed_micros(),
             );
-            let command =
-                Command { author: Some(author), ..Command::without_request_id(operation.clone()) };
+            let command = Command {
+                author: Some(author),
+                caller,
+                ..Command::without_request_id(operation.clone())
+            };
             let response = replica.propose(vec![command], Instant::now() + REQUEST_TIMEOUT).await;
             trace.add_line(format_args!("{} {operation:?} at {node}: {response:?}", self.name));
             let result = match response {
@@ -63,5 +69,17 @@ impl CallerGroup {
             };
             mesh.counters.count_write(&operation, result);
         }
+    }
+}
+
+/// Returns the person who must be signed in to decide about their own consent or booking.
+fn deciding_person(view: &View, operation: &Operation) -> Option<PersonId> {
+    match operation {
+        Operation::RevokeConsent(revoke) => Some(view.consent(revoke.consent)?.person),
+        Operation::AnswerConsentRequest(answer) => {
+            Some(view.consent_request(answer.request)?.person)
+        }
+        Operation::DecideBooking(decide) => view.commitment(decide.commitment)?.person,
+        _ => None,
     }
 }
