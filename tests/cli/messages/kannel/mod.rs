@@ -234,6 +234,7 @@ async fn on_call_doctor_acknowledges_by_replying_and_a_stranger_cannot() {
     clinic.receivers.wait_for_sms(FIRST_PHONE, |sms| sms.contains(&answer)).await;
 
     clinic.receivers.reply(CREW_PHONE, &answer);
+    clinic.receivers.wait_for_sms(CREW_PHONE, |sms| sms.contains("No hicimos cambios")).await;
     clinic.receivers.reply(FIRST_PHONE, "no tenemos cama");
     clinic.receivers.wait_for_sms(FIRST_PHONE, |sms| sms.contains("Falta tu enterado")).await;
 
