@@ -25,6 +25,7 @@ async fn started_cluster() -> (World, Moment) {
 }
 
 #[tokio::test(start_paused = true)]
+#[ignore = "suite: stress"]
 async fn jump_is_ignored_across_new_leaders_and_a_rolling_restart() {
     for days in [360, 1, -1, -360] {
         let (mut world, start) = started_cluster().await;
@@ -102,6 +103,7 @@ async fn confirmed_jump_is_followed_but_time_never_goes_back() {
 }
 
 #[tokio::test(start_paused = true)]
+#[ignore = "suite: stress"]
 async fn idle_leader_logs_the_time() {
     let mut world = World::new(1).await;
     world.put(1).await;

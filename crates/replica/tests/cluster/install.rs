@@ -120,6 +120,7 @@ async fn cut_power_at(step: usize) -> Option<bool> {
 }
 
 #[tokio::test(start_paused = true)]
+#[ignore = "suite: stress"]
 async fn install_survives_a_power_cut_at_every_disk_operation() {
     let mut was_loading = Vec::new();
     while let Some(result) = cut_power_at(was_loading.len()).await {
@@ -155,6 +156,7 @@ async fn leader_replaces_a_corrupt_checkpoint_that_a_follower_needs() {
 }
 
 #[tokio::test(start_paused = true)]
+#[ignore = "suite: stress"]
 async fn idle_node_finds_and_replaces_its_corrupt_checkpoint() {
     let (mut world, leader, followers) = start(3).await;
     let node = followers[0];
