@@ -141,7 +141,7 @@ fn hospital_declines_the_casualties_who_have_not_left_beyond_its_number() {
         assert_eq!([0, 1, 2, 3].map(|id| stage(&script, id)), expected);
 
         let ward = script.service("OCIMB000011/icu");
-        assert_eq!(script.ledger.facility(hospital).unwrap().is_ward_suspended(ward), kept < 3);
+        assert!(script.ledger.facility(hospital).unwrap().is_ward_suspended(ward));
     }
 }
 
