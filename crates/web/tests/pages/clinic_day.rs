@@ -134,7 +134,9 @@ fn moved_series_lists_its_visits_and_moves_back() {
 #[test]
 fn closing_the_day_leaves_a_waiting_patient_open_unless_they_left() {
     let world = World::start();
-    let mut clerk = world.staff(Role::Facility, OWN);
+    let clinic = "OCIMB900004";
+    world.add_hospital_at_noon(clinic);
+    let mut clerk = world.staff(Role::Facility, clinic);
     let patient = world.add_patient('B', PATIENT);
     clerk.open("day").click("Llegó sin cita").enter("query", &patient.curp);
     if clerk.text().contains("Paciente nuevo") {

@@ -22,6 +22,7 @@ use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
+use std::time::SystemTime;
 use store::disk::MemoryDisk;
 use tokio::net::TcpListener;
 use tokio::runtime::{Builder, Runtime};
@@ -108,6 +109,17 @@ impl World {
     }
 
     pub fn add_hospital(&self, clues: &str, name: &str, latitude: f64) {
+        self.add_hospital_in_zone(clues, name, latitude, "America/Mexico_City");
+    }
+
+    /// Adds a hospital at which it is about noon, so that today has slots whenever the test runs.
+    pub fn add_hospital_at_noon(&self, clues: &str) {
+        let hours = SystemTime::UNIX_EPOCH.elapsed().expect("a time after 1970").as_secs() / 3_600;
+        let zone = format!("Etc/GMT{:+}", (hours % 24).cast_signed() - 12);
+        self.add_hospital_in_zone(clues, "Hospital del Mediodía", 17.0, &zone);
+    }
+
+    fn add_hospital_in_zone(&self, clues: &str, name: &str, latitude: f64, zone: &str) {
         let code = &clues[2..5];
         self.send(
             "PUT",
@@ -120,7 +132,7 @@ impl World {
         let facility = json!({
             "clues": clues, "institutionCode": code, "displayName": name, "level": "CARE_LEVEL_SECOND",
             "position": { "latitude": latitude, "longitude": -96.72 }, "municipality": 20067,
-            "timeZone": "America/Mexico_City",
+            "timeZone": zone,
             "services": [
                 { "code": WARD, "kind": { "bed": bed }, "beds": 10, "confirmed": true },
                 { "code": "family", "kind": { "outpatient": "SPECIALTY_FAMILY_MEDICINE" } },
