@@ -245,7 +245,7 @@ fn build_query(
     }
 }
 
-/// Returns the slots that a referral's patient has apart from it, which its own must not overlap.
+/// Returns the slots of the patient's other visits. The referral's slot must not overlap them.
 #[must_use]
 pub fn other_visits(view: &View, referral: &Referral) -> Vec<Place> {
     let Some(person) = referral.person else { return Vec::new() };

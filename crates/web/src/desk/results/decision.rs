@@ -24,7 +24,7 @@ impl Results<'_> {
         let recommended = found.candidates.first().map_or("", |best| &best.service);
         let booked = request.booked_ward().map_or("", String::as_str);
 
-        // The clerk may be reading it, so it changes only with one of those wards, and says so.
+        // The clerk may be reading, so this updates only if the recommended or booked ward changes.
         Ok(html! { div.contents id="decision" data-live data-key={ (recommended) " " (booked) } {
             div data-changed hidden tabindex="-1" {
                 (Notice::warning(t!(context, "web-decision-changed")))
