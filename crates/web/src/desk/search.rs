@@ -20,10 +20,9 @@ use maud::html;
 /// Opens what the clerk typed, or shows the matches or the error on the home page.
 pub async fn submit(context: &RequestContext<'_>) -> PageResult {
     let typed = context.fields.text("card").trim();
-    let is_name = !typed.is_empty() && !typed.contains(|it: char| it.is_ascii_digit());
     let opened = match CaseNumber::read(typed) {
         _ if context.fields.has("unknown") => Box::pin(case::open(context)).await,
-        None if is_name => Box::pin(find_by_name(context, typed)).await,
+        None if is_name(typed) => Box::pin(find_by_name(context, typed)).await,
         None => Box::pin(case::open(context)).await,
         Some(number) => Box::pin(open_case(context, number)).await,
     };
@@ -31,6 +30,11 @@ pub async fn submit(context: &RequestContext<'_>) -> PageResult {
         Err(failure) => Box::pin(worklists::home_with_error(context, &failure)).await,
         opened => opened,
     }
+}
+
+/// Whether a text can be a name. Every identifier has a digit.
+fn is_name(typed: &str) -> bool {
+    !typed.is_empty() && !typed.contains(|it: char| it.is_ascii_digit())
 }
 
 async fn open_case(context: &RequestContext<'_>, number: CaseNumber) -> PageResult {
@@ -154,4 +158,17 @@ fn match_row(
         (patient::open_case_button(&entry.person, Fields::default(),
             t!(context, "web-desk-open-patient")))
     }))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_text_without_digits_is_a_name() {
+        assert!(is_name("María Ejemplo"));
+        for typed in ["XEXA400101HDFBBB01", "99999999999999999999999", ""] {
+            assert!(!is_name(typed), "{typed}");
+        }
+    }
 }
