@@ -26,6 +26,7 @@ const COMMANDS_PER_MUTANT_RUN: u64 = 3_000;
 const COMMANDS_IN_SCENARIO_TO_SHRINK: u64 = 400;
 
 #[test]
+#[ignore = "suite: stress"]
 fn ledger_matches_model_on_each_stress_sequence() {
     let scenario = |seed| (seed, run(seed, COMMANDS_PER_SCENARIO, None));
     for (seed, report) in support::map_seeds(STRESS_KIND_COUNT, scenario) {

@@ -16,6 +16,7 @@ use std::time::Duration;
 const SYNTHETIC_ROW_COUNT: u32 = 600;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn synthetic_catalogue_and_bookings_survive_restart() {
     import_book_and_restart(synthetic_files).await;
 }

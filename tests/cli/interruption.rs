@@ -93,6 +93,7 @@ fn reserve_default_ports() -> Option<TcpListener> {
 }
 
 #[tokio::test]
+#[ignore = "suite: stress"]
 async fn interrupted_demo_leaves_nothing_behind() {
     let _permit = reserve_core().await;
     for signal in [Signal::TERM, Signal::INT, Signal::HUP, Signal::KILL] {

@@ -33,6 +33,7 @@ struct Scenario {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn patient_and_consent_lifecycle_works_through_the_cli() {
     let scenario = Scenario::start().await;
     scenario.replace_policy().await;

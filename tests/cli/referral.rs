@@ -29,6 +29,7 @@ struct Scenario {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn referral_is_triaged_placed_and_printed_with_its_note() {
     let cluster = Cluster::start().await;
     let country = SyntheticCountry::create(&cluster.client(), 1, 1).await;

@@ -48,6 +48,7 @@ fn booking_id(reminder: &Value) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn every_appointment_is_notified_at_least_once() {
     let mut cluster = Cluster::start_without_policy().await;
     let country = SyntheticCountry::create(&cluster.client(), 1, 1).await;
@@ -94,6 +95,7 @@ async fn every_appointment_is_notified_at_least_once() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn offers_and_closed_slots_are_mailed_immediately() {
     let cluster = Cluster::start_without_policy().await;
     let country = SyntheticCountry::create(&cluster.client(), 1, 0).await;

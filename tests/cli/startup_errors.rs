@@ -80,6 +80,7 @@ fn strip_member_list(cluster: &Path) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn startup_failures_report_reason_and_remedy() {
     let mut cluster = Cluster::start_without_policy().await;
     // Create some data, so that the raft log has entries to corrupt later.

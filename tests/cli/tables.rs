@@ -8,6 +8,7 @@ const CLINIC_CLUES: &str = "OCIMB900000";
 const HOSPITAL_CLUES: &str = "OCIMB900001";
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn hospital_tables_are_read_with_warnings() {
     let cluster = Cluster::start_without_policy().await;
     SyntheticCountry::create(&cluster.client(), 1, 1).await;

@@ -34,6 +34,7 @@ const EMPTY_PARTS_CASE: &str = "half a million empty parts";
 const LONG_GARBAGE_BYTES: usize = 1 << 20;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn node_survives_malformed_input_and_keeps_booking() {
     let seed = seed();
     eprintln!("to reproduce: CUPO_SEED={seed} cargo test -p tests garbage");

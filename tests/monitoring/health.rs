@@ -10,6 +10,7 @@ const HOST_DEPENDENT_CONDITIONS: [&str; 3] =
     ["CupoDiskLow", "CupoDiskSlow", "CupoFrequentElections"];
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn new_cluster_is_healthy_until_a_node_dies() {
     let mut cluster = monitored_cluster::start().await;
     let (code, problems) = eventually(async || {

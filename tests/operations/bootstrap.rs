@@ -7,6 +7,7 @@ const INIT_ARGS: [&str; 2] = ["cluster", "init"];
 const OPERATOR_ARGS: [&str; 2] = ["--author", "operator:1"];
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn interrupted_bootstrap_resumes_with_a_policy() {
     // The servers have formed a cluster, but no policy has been installed.
     let mut cluster = Cluster::start_without_policy().await;

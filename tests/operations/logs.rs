@@ -86,6 +86,7 @@ async fn quorum_loss_logs_few_lines_and_debug_bundle_still_works() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "suite: stress"]
 async fn log_level_changes_at_run_time_and_json_logs_identify_requests() {
     let mut cluster = Cluster::configure().await;
     for node in &cluster.nodes {

@@ -63,6 +63,7 @@ async fn replacement_node_catches_up_from_a_checkpoint() {
 /// A member that lost its data has also lost its raft votes, so it must not restart under its old
 /// ID.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn node_with_lost_disk_cannot_rejoin_under_its_old_id() {
     let mut cluster = Cluster::start_without_policy().await;
     let country = SyntheticCountry::create(&cluster.client(), 1, 1).await;

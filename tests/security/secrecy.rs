@@ -97,6 +97,7 @@ async fn no_file_or_response_contains_a_personal_identifier() {
 /// test sends a valid token, another cluster's token, a modified token and a malformed token. Nor
 /// may a log or a support bundle contain a secret of the nodes' configuration.
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "suite: stress"]
 async fn no_log_or_bundle_contains_a_token_or_a_key() {
     let key_dir = TempDir::new().expect("a temporary directory");
     let file = |name: &str| key_dir.path().join(name).display().to_string();

@@ -206,6 +206,7 @@ async fn check_messages_of_each_change(clinic: ClinicFixture) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn unreached_patients_are_listed_until_staff_call_them() {
     let clinic = ClinicFixture::start().await;
     let mut bookings = Vec::new();
@@ -233,6 +234,7 @@ async fn unreached_patients_are_listed_until_staff_call_them() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn killing_the_leader_loses_no_message_and_keeps_its_id() {
     let mut clinic = ClinicFixture::start().await;
     let ana = clinic.register_patient("Ana", [ANA_PHONE, "ana@people.example", ""]).await;
@@ -272,6 +274,7 @@ async fn killing_the_leader_loses_no_message_and_keeps_its_id() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn one_time_code_verifies_a_phone_and_authorises_one_consent() {
     let clinic = ClinicFixture::start().await;
     let ana = clinic.register_patient("Ana", [ANA_PHONE, "", ""]).await;

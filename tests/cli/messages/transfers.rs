@@ -147,6 +147,7 @@ impl<R> ClinicFixture<R> {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "suite: stress"]
 async fn failed_text_moves_on_and_the_crew_hears_of_a_redirect() {
     let clinic = ClinicFixture::start().await;
     let (referral, other_ward) = clinic.send_red_patient(&[UNKNOWN_PHONE, FIRST_PHONE]).await;

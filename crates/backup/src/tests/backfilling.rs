@@ -33,6 +33,7 @@ fn assert_history_from(first: u64, restored: &Node, old: &Node) {
 }
 
 #[test]
+#[ignore = "suite: stress"]
 fn node_commits_and_backs_up_before_its_history_arrives() {
     let (old, store, uploader) = backed_up_cluster();
     let hours = 3 + BACKFILL_OBJECTS_MAX as u64;

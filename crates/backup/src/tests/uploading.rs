@@ -11,6 +11,7 @@ use std::fs;
 use std::sync::{Arc, Mutex};
 
 #[test]
+#[ignore = "suite: stress"]
 fn threads_keep_the_backup_complete_and_report_failures() {
     let node = Node::new(1);
     let store = TestDestination::new();

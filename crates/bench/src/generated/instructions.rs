@@ -173,6 +173,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "suite: benchmarks"]
     fn workloads_succeed() {
         run(Workload::Booking).unwrap();
         run(Workload::Search).unwrap();

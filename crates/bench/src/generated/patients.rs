@@ -256,6 +256,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "suite: benchmarks"]
     fn country_with_all_traffic_has_its_shares_of_care() {
         let size = CountryArgs {
             facilities: 64,

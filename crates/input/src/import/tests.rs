@@ -295,6 +295,7 @@ fn non_catalogue_files_are_rejected() {
 
 proptest! {
     #[test]
+    #[ignore = "suite: stress"]
     fn arbitrary_files_never_panic(bytes in proptest::collection::vec(any::<u8>(), 0..400)) {
         let _ = Catalogue::read(&bytes, ALIASES_VALID_SINCE);
         let mut rows = HEADING.as_bytes().to_vec();

@@ -200,6 +200,7 @@ fn inviter_cannot_countersign_through_an_invited_account() {
 }
 
 #[test]
+#[ignore = "suite: stress"]
 fn account_limit_evicts_only_long_revoked_accounts() {
     let mut script = script_with_all_features();
     let last = 10 + ACCOUNTS_PER_FACILITY_MAX as u64;

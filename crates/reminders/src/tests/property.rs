@@ -256,11 +256,13 @@ fn simulate(facilities: &[Option<&'static str>]) -> Vec<&'static str> {
 }
 
 #[test]
+#[ignore = "suite: stress"]
 fn last_message_matches_booking_after_any_changes() {
     assert_eq!(simulate(&[None]), ["booked", "cancelled", "closed", "moved", "reminder", "stands"]);
 }
 
 #[test]
+#[ignore = "suite: stress"]
 fn last_message_matches_booking_with_per_facility_outboxes() {
     let kinds = simulate(&FACILITIES.map(|facility| Some(facility[0])));
     assert_eq!(kinds, ["cancelled", "closed", "moved", "reminder", "stands"]);

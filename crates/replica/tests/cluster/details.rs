@@ -247,6 +247,7 @@ async fn damage_that_no_call_reads_is_repaired_after_a_restart() {
 }
 
 #[tokio::test(start_paused = true)]
+#[ignore = "suite: stress"]
 async fn node_without_peers_keeps_its_checkpoint_until_the_damaged_value_is_erased() {
     let world = cluster(1).await;
     corrupt_name(&world, 1, 7);

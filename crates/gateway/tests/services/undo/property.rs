@@ -202,6 +202,7 @@ async fn each_undo_equals_its_preview_and_can_be_undone() {
 }
 
 #[tokio::test]
+#[ignore = "suite: stress"]
 async fn undo_of_a_policy_restores_each_setting_or_names_it() {
     let rng = &mut StdRng::seed_from_u64(0);
     let mut operator = Operator::start().await;

@@ -272,6 +272,7 @@ fn edits(typed: &ParsedNeed) -> Vec<ParsedNeed> {
 }
 
 #[test]
+#[ignore = "suite: stress"]
 fn every_edit_is_read_back_and_accepted_by_the_api() {
     let state = |it: &ParsedNeed| (it.to_need(), it.triage, it.summary.reason.clone());
     let mut wrong = Vec::new();
@@ -504,6 +505,7 @@ fn reason_holds_2500_characters_on_several_lines() {
 }
 
 #[test]
+#[ignore = "suite: stress"]
 fn time_grows_in_proportion_to_the_text() {
     let vocabulary = Vocabulary::current();
     for word in

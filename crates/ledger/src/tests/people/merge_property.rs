@@ -77,6 +77,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(32))]
 
     #[test]
+    #[ignore = "suite: stress"]
     fn undoing_every_merge_returns_each_booking(steps in vec((0..7, 1..5_u128, 0..8_u128), 1..16)) {
         let mut clinic = Clinic {
             script: run(MORE_PATIENTS),

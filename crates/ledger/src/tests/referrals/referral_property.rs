@@ -236,6 +236,7 @@ proptest! {
 
     /// All invariants are checked after every step; this test also checks the final state.
     #[test]
+    #[ignore = "suite: stress"]
     fn every_referral_ends_and_none_is_accepted_twice(steps in steps()) {
         let mut scenario = Scenario::new();
         let half = steps.len() / 2;
@@ -253,6 +254,7 @@ proptest! {
 
 /// Checks that the randomly generated scenarios reach every referral stage.
 #[test]
+#[ignore = "suite: stress"]
 fn scenarios_reach_every_stage() {
     use proptest::strategy::ValueTree;
     use proptest::test_runner::TestRunner;

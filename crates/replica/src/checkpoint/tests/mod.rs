@@ -147,6 +147,7 @@ fn writing_stops_at_the_first_error() {
 }
 
 #[test]
+#[ignore = "suite: stress"]
 fn inconsistent_checkpoint_is_rejected() {
     #[track_caller]
     fn assert_restore_fails(change: impl Fn(&mut EncodedCheckpoint), expected: &str) {

@@ -119,6 +119,7 @@ fn hours_apply_to_the_time_of_arrival() {
 
 proptest! {
     #[test]
+    #[ignore = "suite: stress"]
     fn ranking_with_diversion_matches_exhaustive_scan(
         wards in proptest::collection::vec((0_i32..900, 0_u32..4, 0_u8..3, 0_usize..8), 1..30),
         limit in 1_usize..6,

@@ -102,6 +102,7 @@ fn ranking_matches_exhaustive_scan_with_estimated_times() {
 }
 
 #[test]
+#[ignore = "suite: stress"]
 fn ranking_matches_exhaustive_scan_with_measured_times() {
     check_with_measured_times(QUICK_NEED_COUNT);
 }

@@ -417,6 +417,7 @@ fn late_patient_is_suggested_only_a_hospital_that_treats_sooner() {
 
 proptest! {
     #[test]
+    #[ignore = "suite: stress"]
     fn ranking_with_a_pathway_matches_exhaustive_scan(
         hospitals in proptest::collection::vec((1_i32..400, any::<Declaration>()), 1..16),
         suspensions in proptest::collection::vec(0_usize..5, 16),

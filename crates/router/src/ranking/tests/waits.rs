@@ -140,6 +140,7 @@ proptest! {
     /// The clinics are on a coarse grid across the date line, so many are equally far away. Each
     /// search books its best slot, and time passes, so that the openings keep changing.
     #[test]
+    #[ignore = "suite: stress"]
     fn ranking_matches_exhaustive_scan_as_waits_change(
         clinics in proptest::collection::vec((-6..6, -6..6, 1..400_u64), 1..90),
         searches in proptest::collection::vec((-7..7, -7..7, 1..8_usize, 0..90_u32, 0..4_u64), 40),

@@ -310,6 +310,7 @@ proptest! {
 
     /// All patients leave one site at once, so each wait is a multiple of the hospital's interval.
     #[test]
+    #[ignore = "suite: stress"]
     fn ranking_with_queues_matches_exhaustive_scan(
         rates in proptest::collection::vec(0_u8..13, 1..25),
         bursts in proptest::collection::vec((1_usize..4, 1_usize..10), 1..25),
