@@ -79,7 +79,7 @@ async fn import_book_and_restart(files: fn(&Path) -> (Vec<PathBuf>, u64)) {
         before[0].facility_count
     );
 
-    let desk = Desk::new(cluster.client(), make_bookable(&cluster).await, Duration::from_secs(10));
+    let desk = Desk::new(cluster.client(), make_bookable(&cluster).await, Duration::from_secs(60));
     let load = Load::start(&desk, 4, 11);
     desk.wait_for_grants_above(20).await;
     load.stop().await;

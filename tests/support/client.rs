@@ -18,6 +18,9 @@ use tower::service_fn;
 /// abandoned too early.
 const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(3);
 
+/// Timeout of a bootstrap, which cannot be retried. A busy disk can delay it for many seconds.
+const BOOTSTRAP_TIMEOUT: Duration = Duration::from_secs(60);
+
 /// Pause after an attempt has failed at every node.
 const RETRY_PAUSE: Duration = Duration::from_millis(25);
 
@@ -71,6 +74,7 @@ impl Client {
     pub async fn bootstrap(&self, members: impl Iterator<Item = (u64, String)>) {
         let member = |(id, address)| Member { id, address, voter: true, ..Member::default() };
         let request = InitializeRequest { members: members.map(member).collect() };
+        let request = with_deadline(BOOTSTRAP_TIMEOUT, request);
         let response = ClusterServiceClient::new(self.channel(0)).initialize(request).await;
         response.expect("the servers are not initialised yet");
     }

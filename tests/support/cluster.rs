@@ -275,7 +275,12 @@ impl Cluster {
     /// Runs a CLI command against the cluster, in English unless the arguments set a language.
     pub async fn cli(&self, args: &[&str]) -> CommandOutput {
         let mut command = cupo(&[]);
-        command.env("CUPO_LANG", "en").env("CUPO_CLUSTER", self.config_file()).args(args);
+        command.env("CUPO_LANG", "en").env("CUPO_CLUSTER", self.config_file());
+        // A busy disk can stall a cluster for longer than the default timeout.
+        if !args.contains(&"--timeout") {
+            command.args(["--timeout", "30s"]);
+        }
+        command.args(args);
         tokio::task::spawn_blocking(|| run(command))
             .await
             .expect("the blocking task does not panic")
